@@ -17,7 +17,7 @@ import (
 	"holdfast/backend/engine/record/textmerge"
 )
 
-// Entry says who made a version, when and why.
+// CommitInfo holds the author, time and message of a commit.
 type Entry struct {
 	Author  string
 	Email   string // may be empty
@@ -25,17 +25,18 @@ type Entry struct {
 	Message string
 }
 
-// FileEdit is a new content of one file, or its removal.
+// FileEdit replaces the content of one file, or removes the file.
 type FileEdit struct {
 	Path    string
-	Content string // brought into LF and NFC
+	Content string // normalised to LF and NFC when it is committed
 	Remove  bool
 }
 
-// Commit stores the first parent's files with the changes as a new version and gives it; no branch moves. No parent makes a first version;
-// two record a merge. The same parents, changes and entry give the same hash on every device, for nothing but seconds of At in UTC goes in. With one parent
-// and nothing that differs from it, that parent itself is the answer. Paths that not every system can keep are Invalid.
-func (r *Repository) Commit(ctx context.Context, parents []Hash, changes []FileEdit, entry Entry) (Hash, error) {
+// Commit applies the edits to the files of the first parent, stores the result as a commit and returns its hash. It moves no branch. No
+// parents make a root commit, and two make a merge. The same parents, edits and info produce the same hash on every device, because the
+// time is stored only as UTC seconds. If there is one parent and nothing changes, that parent is returned. Paths that are not portable
+// cause an Invalid fault.
+func (r *Repository) Commit(ctx context.Context, parents []Hash, edits []FileEdit, info Entry) (Hash, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	s := r.storage()
@@ -47,21 +48,21 @@ func (r *Repository) Commit(ctx context.Context, parents []Hash, changes []FileE
 	if err != nil {
 		return "", err
 	}
-	after, err := r.apply(ctx, s, before, changes)
+	after, err := r.applyEdits(ctx, s, before, edits)
 	if err != nil {
 		return "", err
 	}
 	if len(parents) == 1 && maps.Equal(before, after) {
 		return first, nil
 	}
-	return r.writeCommit(s, parents, after, entry)
+	return r.writeCommit(s, parents, after, info)
 }
 
-// apply stores changed files and gives the version that they make of before.
-func (r *Repository) apply(ctx context.Context, s *filesystem.Storage, before blobs, changes []FileEdit) (blobs, error) {
+// applyEdits validates and stores the edited files, and returns before with the edits applied.
+func (r *Repository) applyEdits(ctx context.Context, s *filesystem.Storage, before blobs, edits []FileEdit) (blobs, error) {
 	const op = "config.Commit"
 	after := maps.Clone(before)
-	for _, c := range changes {
+	for _, c := range edits {
 		if c.Remove {
 			delete(after, c.Path)
 			continue
@@ -69,15 +70,15 @@ func (r *Repository) apply(ctx context.Context, s *filesystem.Storage, before bl
 		if !utf8.ValidString(c.Content) || strings.ContainsRune(c.Content, 0) {
 			return nil, fault.Newf(fault.Invalid, op, "The file %q is not text.", c.Path)
 		}
-		if len(c.Content) > fileBytesMax {
-			return nil, fault.Newf(fault.Invalid, op, "The file %q is larger than %d KiB.", c.Path, fileBytesMax>>10)
+		if len(c.Content) > maxFileBytes {
+			return nil, fault.Newf(fault.Invalid, op, "The file %q is larger than %d KiB.", c.Path, maxFileBytes>>10)
 		}
 		after[c.Path] = plumbing.ZeroHash
 	}
 	if err := checkPaths(sortedKeys(after)); err != nil {
 		return nil, err
 	}
-	for _, c := range changes {
+	for _, c := range edits {
 		if c.Remove {
 			continue
 		}
@@ -93,8 +94,8 @@ func (r *Repository) apply(ctx context.Context, s *filesystem.Storage, before bl
 	return after, nil
 }
 
-// writeCommit stores the folders and the commit.
-func (r *Repository) writeCommit(s *filesystem.Storage, parents []Hash, files blobs, entry Entry) (Hash, error) {
+// writeCommit stores the trees and the commit object.
+func (r *Repository) writeCommit(s *filesystem.Storage, parents []Hash, files blobs, info Entry) (Hash, error) {
 	root, err := r.writeTree(s, files)
 	if err != nil {
 		return "", err
@@ -110,14 +111,14 @@ func (r *Repository) writeCommit(s *filesystem.Storage, parents []Hash, files bl
 		}
 		fmt.Fprintf(&b, "parent %s\n", parent)
 	}
-	who := fmt.Sprintf("%s <%s> %d +0000", personal(entry.Author, "Holdfast"), personal(entry.Email, ""), max(entry.At.Unix(), 0))
-	fmt.Fprintf(&b, "author %s\ncommitter %s\n\n%s\n", who, who, message(entry.Message))
+	signature := fmt.Sprintf("%s <%s> %d +0000", sanitizeIdentity(info.Author, "Holdfast"), sanitizeIdentity(info.Email, ""), max(info.At.Unix(), 0))
+	fmt.Fprintf(&b, "author %s\ncommitter %s\n\n%s\n", signature, signature, sanitizeMessage(info.Message))
 	hash, err := r.writeObject(s, plumbing.CommitObject, []byte(b.String()))
 	return Hash(hash.String()), err
 }
 
-// personal gives a name or address that git can keep on one line.
-func personal(text, otherwise string) string {
+// sanitizeIdentity makes a name or address safe for git's one-line author format. It returns fallback if nothing is left.
+func sanitizeIdentity(text, fallback string) string {
 	kept := strings.Map(func(c rune) rune {
 		if unicode.IsControl(c) || strings.ContainsRune("<>", c) {
 			return -1
@@ -125,12 +126,13 @@ func personal(text, otherwise string) string {
 		return c
 	}, textmerge.Normalise(strings.ToValidUTF8(text, "")))
 	if kept = strings.Trim(kept, " .,:;\"'\\"); kept == "" {
-		return otherwise
+		return fallback
 	}
 	return kept
 }
 
-func message(text string) string {
+// sanitizeMessage normalises a commit message, and supplies a default for an empty one.
+func sanitizeMessage(text string) string {
 	text = strings.TrimSpace(textmerge.Normalise(strings.ToValidUTF8(strings.ReplaceAll(text, "\x00", ""), "")))
 	if text == "" {
 		return "Change the configuration"

@@ -1,5 +1,6 @@
-// Package config keeps the configuration of a site, workflows, service levels, roles, templates and runbooks, as readable files in a git
-// repository, and turns a version of those files into a checked value. It is the only importer of go-git.
+// Package config stores the configuration (workflows, SLAs, roles, templates, runbooks and more) as readable files in a git repository,
+// and loads a version of those files into a validated Configuration. It knows no ITSM area: a Schema supplies the kinds of records and
+// each area's Section. It is the only package that imports go-git.
 package config
 
 import (
@@ -20,7 +21,7 @@ import (
 	"holdfast/backend/service/task"
 )
 
-// Tree is one version of the configuration: the content of each file by its path, with slashes.
+// Tree is one version of the configuration: the content of each file, keyed by its slash-separated path.
 type Tree map[string]string
 
 // Matching returns the sorted paths that match a pattern in the syntax of path.Match.
@@ -35,22 +36,22 @@ func (t Tree) Matching(pattern string) []string {
 	return files
 }
 
-// Mistake is one thing that is wrong in a file.
+// Problem is an error or a notice at one position in a file.
 type Mistake struct {
 	File    string   `json:"file"`
 	Line    int      `json:"line"`   // from 1
 	Column  int      `json:"column"` // from 1
-	What    string   `json:"what"`   // a sentence for people
+	What    string   `json:"what"`   // a sentence for the user
 	Allowed []string `json:"allowed,omitempty"`
-	Meant   string   `json:"meant,omitempty"` // the one of these that looks most like what stands there; "": none does
+	Meant   string   `json:"meant,omitempty"` // the allowed value most similar to what was written; empty if none is close
 }
 
-// Configuration is one valid version. Nobody may change it, so it is safe for concurrent use.
+// Configuration is one valid version of the configuration. It must not be modified, and is therefore safe for concurrent use.
 type Configuration struct {
 	Workflows  map[string]*workflow.Machine // by the kind of record
 	Priorities *priority.Matrix
 	Categories []Category
-	Lists      map[string][]Choice // choices of fields such as channel and resolution_code, by the field
+	Lists      map[string][]Choice // the choices of fields such as channel and resolution_code, by field name
 	Calendars  map[string]*sla.Calendar
 	SLA        sla.Policies
 	Policy     *policy.Policy
@@ -63,13 +64,13 @@ type Configuration struct {
 	Recurring  []automation.Recurring
 	Mappings   map[string]Mapping
 	Runbooks   []Runbook
-	Approvals  map[string]*approval.Policy // by the kind of record: who decides on those that no form asks for
+	Approvals  map[string]*approval.Policy // by kind: who approves the records that are not requested through a form
 	Dashboards []metrics.Dashboard
-	Clockwork  string // changes with whatever gives tickets other phases or clocks
-	// Fields are the organisation's own, by kind.
+	Clockwork  string // changes with the workflows, calendars and SLA files
+	// Fields are the custom fields, by kind.
 	Fields map[string][]record.Definition
-	kinds  record.Catalogue // with these, once everything is loaded
-	// Notices name what is passed over in the files: names that this version does not know, perhaps because a newer one wrote them.
+	kinds  record.Catalogue // all kinds with their custom fields; set when loading is complete
+	// Notices list what was ignored in the files, such as names that only a newer release knows.
 	Notices []Mistake
 
 	schema   *Schema
@@ -88,10 +89,10 @@ type Choice struct {
 	Key   string `yaml:"key"`
 	Label string `yaml:"label"`
 	Means string `yaml:"means"`
-	Icon  string `yaml:"-"` // the name of its picture; "": it has none
+	Icon  string `yaml:"-"` // the name of its icon; empty if it has none
 }
 
-// Template fills the form of a new ticket.
+// Template prefills the form of a new record.
 type Template struct {
 	File        string            `yaml:"-"`
 	Key         string            `yaml:"-"` // the name of its file
@@ -103,20 +104,20 @@ type Template struct {
 	Tasks       []task.Planned    `yaml:"tasks"`
 }
 
-// Reply is a text that people send often, with what it changes.
+// Reply is a canned response, together with the edits that sending it makes.
 type Reply struct {
 	File   string            `yaml:"-"`
 	Key    string            `yaml:"-"` // the name of its file
 	Label  string            `yaml:"label"`
-	Kind   string            `yaml:"kind"` // "": every kind that people talk on
+	Kind   string            `yaml:"kind"` // empty for every kind that has a conversation
 	Text   string            `yaml:"text"`
-	Note   bool              `yaml:"note"` // for colleagues alone
+	Note   bool              `yaml:"note"` // an internal note, not visible to the requester
 	Status string            `yaml:"status"`
 	Fields map[string]string `yaml:"fields"`
 	Tags   []string          `yaml:"tags"`
 }
 
-// Letterhead is what stands above documents. Without an organisation it is that of the site.
+// Letterhead is printed at the top of documents. If Organisation is empty, the site's details are used.
 type Letterhead struct {
 	Organisation string   `yaml:"organisation"`
 	Lines        []string `yaml:"lines"`
@@ -128,17 +129,17 @@ type Runbook struct {
 	Title   string   `yaml:"title"`
 	Summary string   `yaml:"summary"`
 	Roles   []string `yaml:"roles"`   // who carries it out
-	Minutes int      `yaml:"minutes"` // how long it takes as a rule
-	Review  string   `yaml:"review"`  // the date by which somebody reads it again
-	Body    string   `yaml:"-"`       // Markdown without the head
+	Minutes int      `yaml:"minutes"` // the typical duration
+	Review  string   `yaml:"review"`  // the date by which it should be reviewed
+	Body    string   `yaml:"-"`       // the Markdown after the front matter
 }
 
-// Mapping says how the log of incidents of another system becomes incidents.
+// Mapping describes how to import the incident log of another system.
 type Mapping struct {
 	Key        string
 	Label      string
-	Missing    string // what stands for "no value"
-	DateLayout string // as Go's time package writes it
+	Missing    string // the text that stands for "no value"
+	DateLayout string // a layout of package time
 	Zone       *time.Location
 	Number     string // column of the source's number
 	Step       string // column of the modification count
@@ -147,10 +148,10 @@ type Mapping struct {
 	OpenedAt   string
 	OpenedBy   string
 	StateField string            // column of the state
-	States     map[string]string // the source's states -> ours
-	Title      []string          // columns that make the title, joined
-	Fields     []MappedField     // in the order in which a step sets them
-	Facts      []string          // columns kept as they are, to compare with
+	States     map[string]string // from the source's states to Holdfast's
+	Title      []string          // the columns that are joined to form the title
+	Fields     []MappedField     // in the order in which each step sets them
+	Facts      []string          // columns that are kept unchanged, for comparison
 }
 
 // MappedField maps a column to a field.
@@ -158,12 +159,12 @@ type MappedField struct {
 	Column string            `yaml:"column"`
 	Field  string            `yaml:"field"`
 	Kind   string            `yaml:"kind"`   // the kind of record that the column names; empty for plain text
-	Values map[string]string `yaml:"values"` // the source's values -> ours; others stay as they are
+	Values map[string]string `yaml:"values"` // from the source's values to Holdfast's; other values are kept unchanged
 	// ListedOnly leaves the field empty for all other values.
 	ListedOnly bool `yaml:"listed_only"`
 }
 
-// Kinds gives all kinds of the areas with the organisation's own fields.
+// Kinds returns all kinds of records, including their custom fields.
 func (c *Configuration) Kinds() record.Catalogue {
 	if c.kinds != nil {
 		return c.kinds
@@ -171,7 +172,7 @@ func (c *Configuration) Kinds() record.Catalogue {
 	return c.schema.Kinds.With(c.Fields)
 }
 
-// Choices gives what people can choose in a field of a kind of record, in display order; nil for a field that takes any text.
+// Choices returns the values that people can choose in a field of a kind, in display order, or nil if the field takes any text.
 func (c *Configuration) Choices(kind, field string) []Choice {
 	if choices := c.fixedChoices(kind, field); len(choices) > 0 {
 		return choices
@@ -200,7 +201,7 @@ func (c *Configuration) Choices(kind, field string) []Choice {
 	return slices.Clone(c.Lists[field])
 }
 
-// fixedChoices gives those that the definition of the field names itself.
+// fixedChoices returns the choices that the field's own definition lists.
 func (c *Configuration) fixedChoices(kind, field string) []Choice {
 	definition, known := c.Kinds().Kind(kind)
 	if !known {

@@ -16,49 +16,50 @@ import (
 	"holdfast/backend/core/finding"
 )
 
-// Bounds that keep a hostile file from costing the parser more than a moment.
+// These limits keep a hostile file from making the parser slow.
 const (
-	documentBytesMax  = 256 << 10
-	documentLineMax   = 2000 // bytes; each may open nested entries
-	documentNestedMax = 24   // brackets open at once
-	documentDepthMax  = 12   // levels that the shapes never reach
+	maxDocumentBytes = 256 << 10
+	maxLineBytes     = 2000 // in bytes; a long line could open many nested entries
+	maxOpenBrackets  = 24   // brackets open at once
+	maxDocumentDepth = 12   // deeper than any shape
 )
 
-// Position is a position in a file, counted from 1.
+// Position is a line and column in a file, both counted from 1.
 type Position struct{ line, column int }
 
-// Document is one file of YAML that was read, with the place of everything in it.
+// Document is a parsed YAML file. It knows the position of every value and collects the file's problems and notices. Values are
+// addressed by paths such as "states[2].key".
 type Document struct {
-	path       string
-	text       string
-	offset     int // lines of the file before text
-	places     map[string]Position
-	problems   []Mistake
-	notices    []Mistake
-	unreadable bool     // it is no YAML
-	misread    []string // paths of what does not fit the file's shape; the rules do not judge these again
+	path         string
+	text         string
+	offset       int // the number of lines in the file before text
+	positions    map[string]Position
+	problems     []Mistake
+	notices      []Mistake
+	unreadable   bool     // it is not valid YAML
+	invalidPaths []string // the paths that do not match the shape; later checks do not report them again
 }
 
-// readDocument parses a file, holds it against a shape and decodes it into target. Of a document with problems target gets what fits, in its place, so that the
-// rules find the other mistakes at once; of one that is no YAML it gets nothing.
+// readDocument parses a file, validates it against a shape and decodes it into target. If parts do not match the shape, target receives
+// the rest, so that later checks can report the other problems in the same run. If the file is not YAML, target is left alone.
 func readDocument(path, content string, offset int, shape Shape, target any) *Document {
 	content = quoteHours(content)
-	d := &Document{path: path, text: content, offset: offset, places: map[string]Position{}}
+	d := &Document{path: path, text: content, offset: offset, positions: map[string]Position{}}
 	root, ok := d.parse()
 	if !ok {
 		d.unreadable = true
 		return d
 	}
-	w := walker{document: d}
-	fits := w.value(root, "", shape, 0)
+	w := shapeValidator{document: d}
+	valid := w.validate(root, "", shape, 0)
 	if len(d.problems) > 0 {
-		if text, err := yaml.Marshal(fits); err == nil {
-			_ = decode(string(text), target) // what is wrong with it is told already
+		if text, err := yaml.Marshal(valid); err == nil {
+			_ = decode(string(text), target) // the problems have been reported already
 		}
 		return d
 	}
 	if err := decode(content, target); err != nil {
-		d.refuse(err)
+		d.addYAMLError(err)
 		d.unreadable = true
 	}
 	return d
@@ -69,12 +70,12 @@ var (
 	hoursInList      = regexp.MustCompile(`([\[,] *)(\d\d:\d\d-\d\d:\d\d)\b`)
 )
 
-// quoteHours puts quotation marks around hours such as those in {windows: [08:00-12:00]}: the parser takes them for a mapping there, though YAML does not.
+// quoteHours quotes time ranges such as the one in {windows: [08:00-12:00]}, which the parser would wrongly take for a mapping.
 func quoteHours(content string) string {
 	return listWithinBraces.ReplaceAllStringFunc(content, func(line string) string { return hoursInList.ReplaceAllString(line, `$1"$2"`) })
 }
 
-// decode fills target. The parser is not ours, so a panic on odd input counts as unreadable input.
+// decode unmarshals YAML into target. A panic in the third-party parser is returned as an error.
 func decode(content string, target any) (err error) {
 	defer func() {
 		if r := recover(); r != nil {
@@ -84,6 +85,7 @@ func decode(content string, target any) (err error) {
 	return yaml.UnmarshalWithOptions([]byte(content), target)
 }
 
+// parseFile parses YAML into a syntax tree. A panic in the parser is returned as an error.
 func parseFile(content string) (file *ast.File, err error) {
 	defer func() {
 		if r := recover(); r != nil {
@@ -93,15 +95,15 @@ func parseFile(content string) (file *ast.File, err error) {
 	return parser.ParseBytes([]byte(content), 0)
 }
 
-// parse gives the root of the one YAML document in the file.
+// parse returns the root of the file's single YAML document. Otherwise it reports a problem and returns false.
 func (d *Document) parse() (ast.Node, bool) {
-	if what, at := tooMuch(d.text); what != "" {
+	if what, at := checkParserLimits(d.text); what != "" {
 		d.AddProblemAt(at, what, nil)
 		return nil, false
 	}
 	file, err := parseFile(d.text)
 	if err != nil {
-		d.refuse(err)
+		d.addYAMLError(err)
 		return nil, false
 	}
 	if len(file.Docs) != 1 || file.Docs[0].Body == nil {
@@ -111,39 +113,39 @@ func (d *Document) parse() (ast.Node, bool) {
 	return file.Docs[0].Body, true
 }
 
-// tooMuch looks for text that is made to be dear to parse.
-func tooMuch(content string) (what string, at Position) {
-	if len(content) > documentBytesMax {
-		return fmt.Sprintf("The file is larger than %d KiB.", documentBytesMax>>10), Position{1, 1}
+// checkParserLimits returns a message and its position if the text would be expensive to parse or is indented with tabs.
+func checkParserLimits(content string) (what string, at Position) {
+	if len(content) > maxDocumentBytes {
+		return fmt.Sprintf("The file is larger than %d KiB.", maxDocumentBytes>>10), Position{1, 1}
 	}
 	nested := 0
 	for i, line := range strings.Split(content, "\n") {
-		if len(line) > documentLineMax {
-			return fmt.Sprintf("The line is longer than %d bytes.", documentLineMax), Position{i + 1, 1}
+		if len(line) > maxLineBytes {
+			return fmt.Sprintf("The line is longer than %d bytes.", maxLineBytes), Position{i + 1, 1}
 		}
 		if strings.ContainsRune(line, '\t') && strings.TrimLeft(line, " \t") != strings.TrimLeft(line, " ") {
 			return "The line is indented with a tab; YAML wants spaces.", Position{i + 1, 1}
 		}
 		nested += strings.Count(line, "[") + strings.Count(line, "{") - strings.Count(line, "]") - strings.Count(line, "}")
-		if nested > documentNestedMax || strings.Count(line, "- -") > documentDepthMax || strings.Count(line, "? ") > documentDepthMax {
+		if nested > maxOpenBrackets || strings.Count(line, "- -") > maxDocumentDepth || strings.Count(line, "? ") > maxDocumentDepth {
 			return "The file nests too deeply.", Position{i + 1, 1}
 		}
 	}
 	return "", Position{}
 }
 
-// AddProblemAt notes a problem at a place of the text.
+// AddProblemAt reports a problem at a position. allowed lists the values that would be valid there, if that is known.
 func (d *Document) AddProblemAt(at Position, what string, allowed []string) {
 	d.problems = append(d.problems, Mistake{File: d.path, Line: max(at.line, 1) + d.offset, Column: max(at.column, 1), What: what, Allowed: allowed})
 }
 
-// AddNoticeAt notes something at a place of the text that is passed over.
+// AddNoticeAt reports that something at a position is ignored. A notice does not make the configuration invalid.
 func (d *Document) AddNoticeAt(at Position, what string, allowed []string) {
 	d.notices = append(d.notices, Mistake{File: d.path, Line: max(at.line, 1) + d.offset, Column: max(at.column, 1), What: what, Allowed: allowed})
 }
 
-// note adds findings of the rules, each at the place that its path leads to or at the nearest place above.
-func (d *Document) note(findings ...finding.Finding) {
+// addFindings reports the findings of a validation as problems or notices, each at the position of its path.
+func (d *Document) addFindings(findings ...finding.Finding) {
 	for _, f := range findings {
 		if f.Notice {
 			d.AddNoticeAt(d.Locate(f.Path), f.What, f.Allowed)
@@ -153,15 +155,15 @@ func (d *Document) note(findings ...finding.Finding) {
 	}
 }
 
-// AddProblem notes what a rule finds, at the place that a path leads to. What may only follow from something that was not read there is left until that is mended:
-// what holds it, what lies in it, and names that nothing has where a key was not read.
+// AddProblem reports a problem at a path. It suppresses what may only follow from an earlier shape error: problems inside or around the
+// invalid value, and unknown names while a key could not be read.
 func (d *Document) AddProblem(path, what string, allowed []string) {
-	for _, misread := range d.misread {
-		if within(path, misread) || within(misread, path) {
+	for _, misread := range d.invalidPaths {
+		if isWithin(path, misread) || isWithin(misread, path) {
 			return
 		}
 	}
-	if len(allowed) > 0 && d.keyless() {
+	if len(allowed) > 0 && d.hasInvalidKey() {
 		return
 	}
 	d.AddProblemAt(d.Locate(path), what, allowed)
@@ -170,60 +172,62 @@ func (d *Document) AddProblem(path, what string, allowed []string) {
 // HasProblems reports whether a problem has been found in the document so far.
 func (d *Document) HasProblems() bool { return len(d.problems) > 0 }
 
-// within reports whether a path leads to a place or into it.
-func within(path, place string) bool {
-	rest, inside := strings.CutPrefix(path, place)
-	return inside && (rest == "" || place == "" || rest[0] == '.' || rest[0] == '[')
+// isWithin reports whether path equals parent or lies below it.
+func isWithin(path, parent string) bool {
+	rest, inside := strings.CutPrefix(path, parent)
+	return inside && (rest == "" || parent == "" || rest[0] == '.' || rest[0] == '[')
 }
 
-// keyless reports whether one of the names that others refer to was not read.
-func (d *Document) keyless() bool {
-	return slices.ContainsFunc(d.misread, func(path string) bool { return strings.HasSuffix(path, ".key") })
+// hasInvalidKey reports whether a key that other entries may refer to could not be read.
+func (d *Document) hasInvalidKey() bool {
+	return slices.ContainsFunc(d.invalidPaths, func(path string) bool { return strings.HasSuffix(path, ".key") })
 }
 
+// Locate returns the position of a path, or of its nearest ancestor that is in the file.
 func (d *Document) Locate(path string) Position {
 	for {
-		if at, known := d.places[path]; known {
+		if at, known := d.positions[path]; known {
 			return at
 		}
 		cut := strings.LastIndexAny(path, ".[")
 		if cut < 0 {
-			return d.places[""]
+			return d.positions[""]
 		}
 		path = path[:cut]
 	}
 }
 
-// refuse notes an error of the YAML library.
-func (d *Document) refuse(err error) {
+// addYAMLError reports an error of the YAML library.
+func (d *Document) addYAMLError(err error) {
 	var detailed yaml.Error
 	if !errors.As(err, &detailed) {
 		d.AddProblemAt(Position{1, 1}, "The file cannot be read as YAML.", nil)
 		return
 	}
-	d.AddProblemAt(placeOf(detailed.GetToken()), "The file cannot be read as YAML: "+sentence(detailed.GetMessage()), nil)
+	d.AddProblemAt(tokenPosition(detailed.GetToken()), "The file cannot be read as YAML: "+firstLineAsSentence(detailed.GetMessage()), nil)
 }
 
-func sentence(message string) string {
+// firstLineAsSentence returns the first line of a message, ending in a full stop.
+func firstLineAsSentence(message string) string {
 	first, _, _ := strings.Cut(message, "\n")
 	return strings.TrimSuffix(first, ".") + "."
 }
 
-func placeOf(t *token.Token) Position {
+func tokenPosition(t *token.Token) Position {
 	if t == nil || t.Position == nil {
 		return Position{1, 1}
 	}
 	return Position{t.Position.Line, t.Position.Column}
 }
 
-// AddError notes an error of the rules that has no place of its own.
+// AddError reports an error as a problem at a path. It does nothing if err is nil.
 func (d *Document) AddError(path string, err error) {
 	if err != nil {
 		d.AddProblem(path, fault.SentenceOf(err), nil)
 	}
 }
 
-// CheckUniqueKeys notes keys that stand twice in the list at path.
+// CheckUniqueKeys reports duplicate keys in the list at path.
 func (d *Document) CheckUniqueKeys(path string, keys []string) {
 	for i, key := range keys {
 		if slices.Contains(keys[:i], key) {
@@ -232,7 +236,7 @@ func (d *Document) CheckUniqueKeys(path string, keys []string) {
 	}
 }
 
-// CheckAllAllowed notes entries of the list at path that are none of the allowed, and reports whether there were none; what says what they should be.
+// CheckAllAllowed calls CheckAllowed for each entry of the list at path, and reports whether all are allowed.
 func (d *Document) CheckAllAllowed(path string, entries, allowed []string, what string) bool {
 	all := true
 	for i, entry := range entries {
@@ -241,7 +245,7 @@ func (d *Document) CheckAllAllowed(path string, entries, allowed []string, what 
 	return all
 }
 
-// DropUnknown gives the entries of the list at path that are among the known ones, and notes the others as passed over.
+// DropUnknown returns the known entries of the list at path, and adds a notice for each of the others.
 func (d *Document) DropUnknown(path string, entries, known []string, what string) []string {
 	var kept []string
 	for i, entry := range entries {
@@ -254,7 +258,7 @@ func (d *Document) DropUnknown(path string, entries, known []string, what string
 	return kept
 }
 
-// CheckAllowed notes a value at path that is none of the allowed.
+// CheckAllowed reports whether a value is allowed, and adds a problem at path if not. what names the sort of value, such as "role".
 func (d *Document) CheckAllowed(path, entry string, allowed []string, what string) bool {
 	if slices.Contains(allowed, entry) {
 		return true

@@ -17,15 +17,15 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// Folder is one version of the configuration as it was found on a disk.
+// Folder is one version of the configuration as read from disk.
 type Folder struct {
 	Tree Tree
-	// Version is the published commit; for files that lie in a folder without a history, "files " and the beginning of their checksum.
+	// Version is the published commit. For plain files without a history, it is "files " followed by the start of their checksum.
 	Version string
 }
 
-// ReadFolder reads the configuration in a folder and changes nothing there. The folder is one with the files themselves, a data folder of Holdfast, or the
-// repository in that.
+// ReadFolder reads a configuration without modifying it. dir may hold the files themselves, or be a Holdfast data folder or its
+// repository.
 func (s *Schema) ReadFolder(ctx context.Context, dir string) (Folder, error) {
 	const op = "config.ReadFolder"
 	info, err := os.Stat(dir)
@@ -36,7 +36,7 @@ func (s *Schema) ReadFolder(ctx context.Context, dir string) (Folder, error) {
 		return Folder{}, fault.Newf(fault.Invalid, op, "%s is a file. Name the folder of the configuration.", dir)
 	}
 	for _, repository := range []string{filepath.Join(dir, "configuration.git"), dir} {
-		if holdsObjects(repository) {
+		if isBareRepository(repository) {
 			return readPublished(ctx, repository)
 		}
 	}
@@ -47,8 +47,8 @@ func (s *Schema) ReadFolder(ctx context.Context, dir string) (Folder, error) {
 	return Folder{Tree: tree, Version: "files " + checksum(tree)}, nil
 }
 
-// holdsObjects reports whether a folder is a bare repository.
-func holdsObjects(dir string) bool {
+// isBareRepository reports whether a folder is a bare git repository.
+func isBareRepository(dir string) bool {
 	for _, sign := range []string{"HEAD", "objects", "refs"} {
 		if _, err := os.Stat(filepath.Join(dir, sign)); err != nil {
 			return false
@@ -57,6 +57,7 @@ func holdsObjects(dir string) bool {
 	return true
 }
 
+// readPublished reads the Main branch of a repository.
 func readPublished(ctx context.Context, dir string) (Folder, error) {
 	r := &Repository{dir: dir, log: slog.New(slog.DiscardHandler)}
 	head, err := r.Head(Main)
@@ -67,7 +68,7 @@ func readPublished(ctx context.Context, dir string) (Folder, error) {
 	return Folder{Tree: tree, Version: string(head)}, err
 }
 
-// readFiles reads the files that have a meaning to Holdfast.
+// readFiles reads the files that the schema describes, and skips all others.
 func (s *Schema) readFiles(ctx context.Context, dir string) (Tree, error) {
 	const op = "config.ReadFolder"
 	tree := Tree{}
@@ -81,12 +82,12 @@ func (s *Schema) readFiles(ctx context.Context, dir string) (Tree, error) {
 		}
 		name := filepath.ToSlash(relative)
 		if entry.IsDir() {
-			if name != "." && (strings.HasPrefix(entry.Name(), ".") || strings.Count(name, "/") >= folderDepthMax) {
+			if name != "." && (strings.HasPrefix(entry.Name(), ".") || strings.Count(name, "/") >= maxFolderDepth) {
 				return fs.SkipDir
 			}
 			return nil
 		}
-		if _, meant := s.Describe(s.StoredPath(name)); !meant {
+		if _, known := s.Describe(s.StoredPath(name)); !known {
 			return nil
 		}
 		content, err := readBounded(file)
@@ -99,19 +100,20 @@ func (s *Schema) readFiles(ctx context.Context, dir string) (Tree, error) {
 	return tree, nil
 }
 
+// readBounded reads a regular file of at most maxFileBytes, and converts its line endings to LF.
 func readBounded(file string) (string, error) {
 	info, err := os.Stat(file)
 	if err != nil {
 		return "", err
 	}
-	if !info.Mode().IsRegular() || info.Size() > fileBytesMax {
+	if !info.Mode().IsRegular() || info.Size() > maxFileBytes {
 		return "", fault.Newf(fault.Invalid, "config.ReadFolder", "%s is no file of a configuration: it is too large, or no plain file.", file)
 	}
 	content, err := os.ReadFile(file)
 	return strings.ReplaceAll(string(content), "\r\n", "\n"), err
 }
 
-// checksum tells one set of files from another.
+// checksum returns a short hash that identifies a set of files.
 func checksum(tree Tree) string {
 	sum := sha256.New()
 	for _, name := range sortedKeys(tree) {
@@ -121,11 +123,11 @@ func checksum(tree Tree) string {
 	return hex.EncodeToString(sum.Sum(nil)[:shown])
 }
 
-// CalendarNamed gives one calendar by its key or its label. Mistakes in other files do not matter to it.
+// CalendarNamed loads one calendar by its key or label. Problems in other files do not affect it.
 func (t Tree) CalendarNamed(name string) (*sla.Calendar, error) {
 	const op = "config.CalendarNamed"
 	l := &Loader{schema: &Schema{}, tree: t, config: &Configuration{Calendars: map[string]*sla.Calendar{}}}
-	l.each(filesCalendar, l.calendar)
+	l.loadEach(filesCalendar, l.loadCalendar)
 	keys := sortedKeys(l.config.Calendars)
 	if len(keys) == 0 {
 		return nil, fault.New(fault.NotFound, op, "There is no calendar in this folder. Calendars are files such as calendars/office.yaml.")

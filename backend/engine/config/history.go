@@ -24,7 +24,7 @@ type Version struct {
 	Message string
 }
 
-// Version gives one commit.
+// Version returns the metadata of one commit.
 func (r *Repository) Version(commit Hash) (Version, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -49,7 +49,8 @@ func versionOf(c *object.Commit) Version {
 	return v
 }
 
-// Log gives the newest limit commits that lead to from, newest first. A path keeps to commits that changed that file.
+// Log returns up to limit commits from the history of from, newest first. If path is set, it returns only commits that changed that
+// file.
 func (r *Repository) Log(ctx context.Context, from Hash, path string, limit int) ([]Version, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -69,9 +70,9 @@ func (r *Repository) Log(ctx context.Context, from Hash, path string, limit int)
 			break
 		}
 		if err != nil {
-			return nil, damaged(err, "config.Log")
+			return nil, wrapCorrupt(err, "config.Log")
 		}
-		changed, err := touches(c, path)
+		changed, err := changesFile(c, path)
 		if err != nil {
 			return nil, err
 		}
@@ -82,8 +83,8 @@ func (r *Repository) Log(ctx context.Context, from Hash, path string, limit int)
 	return versions, nil
 }
 
-// touches reports whether a commit has another content of the file than each of its parents.
-func touches(c *object.Commit, path string) (bool, error) {
+// changesFile reports whether a file differs between a commit and every one of its parents. It is always true for an empty path.
+func changesFile(c *object.Commit, path string) (bool, error) {
 	if path == "" {
 		return true, nil
 	}
@@ -97,7 +98,7 @@ func touches(c *object.Commit, path string) (bool, error) {
 	for i := range c.NumParents() {
 		parent, err := c.Parent(i)
 		if err != nil {
-			return false, damaged(err, "config.Log")
+			return false, wrapCorrupt(err, "config.Log")
 		}
 		before, err := blobAt(parent, path)
 		if err != nil || before == now {
@@ -107,10 +108,11 @@ func touches(c *object.Commit, path string) (bool, error) {
 	return true, nil
 }
 
+// blobAt returns the hash of a file in a commit, or the zero hash if there is no such file.
 func blobAt(c *object.Commit, path string) (plumbing.Hash, error) {
 	tree, err := c.Tree()
 	if err != nil {
-		return plumbing.ZeroHash, damaged(err, "config.Log")
+		return plumbing.ZeroHash, wrapCorrupt(err, "config.Log")
 	}
 	entry, err := tree.FindEntry(path)
 	if err != nil {
@@ -133,7 +135,7 @@ func (r *Repository) IsAncestor(ancestor, commit Hash) (bool, error) {
 		return false, err
 	}
 	is, err := a.IsAncestor(c)
-	return is, damaged(err, "config.IsAncestor")
+	return is, wrapCorrupt(err, "config.IsAncestor")
 }
 
 // FileDiff is what differs in one file.
@@ -143,7 +145,7 @@ type FileDiff struct {
 	Lines  []textmerge.Line
 }
 
-// FileChange says what became of a file.
+// FileChange says whether a file was added, removed or changed.
 type FileChange string
 
 // The kinds of change of a file.
@@ -153,7 +155,7 @@ const (
 	FileChanged FileChange = "changed"
 )
 
-// Diff gives what differs between two commits, by path; an empty hash stands for no files at all.
+// Diff returns the differences between two commits, sorted by path. An empty hash stands for no files.
 func (r *Repository) Diff(ctx context.Context, from, to Hash) ([]FileDiff, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -14,51 +14,51 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// Load reads and checks one version of the files. It gives either a configuration or everything that is wrong, by file and line.
+// Load reads and validates one version of the files. It returns either a configuration or all problems, sorted by file and line.
 func (s *Schema) Load(tree Tree) (*Configuration, []Mistake) {
-	made, mistakes, _ := s.Check(tree)
-	return made, mistakes
+	loaded, problems, _ := s.Check(tree)
+	return loaded, problems
 }
 
-// Check is Load that also tells what is passed over in the files, whether something is wrong in them or not.
-func (s *Schema) Check(tree Tree) (made *Configuration, mistakes, notices []Mistake) {
+// Check is like Load, but also returns the notices, whether or not there are problems.
+func (s *Schema) Check(tree Tree) (loaded *Configuration, problems, notices []Mistake) {
 	l := &Loader{schema: s, tree: tree, config: &Configuration{
 		schema: s, sections: map[string]any{},
 		Workflows: map[string]*workflow.Machine{}, Lists: map[string][]Choice{},
 		Calendars: map[string]*sla.Calendar{}, Mappings: map[string]Mapping{}, Fields: map[string][]record.Definition{},
 	}}
-	l.files()
-	l.each(filesFields, l.fields)
+	l.checkFileNames()
+	l.loadEach(filesFields, l.loadCustomFields)
 	l.loadSections(StageFields)
-	l.roles()
-	l.priorities()
-	l.usual()
-	l.categories()
-	l.choices()
+	l.loadRoles()
+	l.loadPriorities()
+	l.loadTicketDefaults()
+	l.loadCategories()
+	l.loadChoiceLists()
 	l.loadSections(StageWorkflows)
-	l.workflows()
-	l.conditions()
-	l.each(filesCalendar, l.calendar)
-	l.each(filesSLA, l.sla)
-	l.each(filesManner, l.manner)
-	l.defaults()
-	l.each(filesTemplate, l.template)
-	l.each(filesLaterTemplate, l.template)
-	l.each(filesReply, l.reply)
-	l.each(filesMacro, l.macro)
-	l.each(filesDashboard, l.dashboard)
-	l.config.Clockwork = clockwork(l.tree)
-	l.each(filesForm, l.form)
-	l.each(filesApprovals, l.approvals)
-	l.usualApprovals()
-	l.each(fileLetterhead, l.letterhead)
-	l.each(filesAutomation, l.automation)
-	l.each(filesRecurring, l.recurring)
-	l.each(filesMapping, l.mapping)
-	l.each(filesRunbook, l.runbook)
+	l.loadWorkflowOverrides()
+	l.resolveFieldConditions()
+	l.loadEach(filesCalendar, l.loadCalendar)
+	l.loadEach(filesSLA, l.loadSLA)
+	l.loadEach(filesSLAOptions, l.loadSLAOptions)
+	l.checkDefaultSLAs()
+	l.loadEach(filesTemplate, l.loadTemplate)
+	l.loadEach(filesLaterTemplate, l.loadTemplate)
+	l.loadEach(filesReply, l.loadReply)
+	l.loadEach(filesMacro, l.loadMacro)
+	l.loadEach(filesDashboard, l.loadDashboard)
+	l.config.Clockwork = slaFingerprint(l.tree)
+	l.loadEach(filesForm, l.loadForm)
+	l.loadEach(filesApprovals, l.loadApprovals)
+	l.applyDefaultApprovals()
+	l.loadEach(fileLetterhead, l.loadLetterhead)
+	l.loadEach(filesAutomation, l.loadAutomationRule)
+	l.loadEach(filesRecurring, l.loadRecurring)
+	l.loadEach(filesMapping, l.loadMapping)
+	l.loadEach(filesRunbook, l.loadRunbook)
 	l.loadSections(StageLast)
-	tree.finish(l.problems)
-	tree.finish(l.config.Notices)
+	tree.sortAndSuggest(l.problems)
+	tree.sortAndSuggest(l.config.Notices)
 	if len(l.problems) > 0 {
 		return nil, l.problems, l.config.Notices
 	}
@@ -66,8 +66,8 @@ func (s *Schema) Check(tree Tree) (made *Configuration, mistakes, notices []Mist
 	return l.config, nil, l.config.Notices
 }
 
-// finish sorts what was found by its place, and says what was probably meant there.
-func (t Tree) finish(found []Mistake) {
+// sortAndSuggest sorts problems by position and fills in the value that was probably meant.
+func (t Tree) sortAndSuggest(found []Mistake) {
 	slices.SortStableFunc(found, func(a, b Mistake) int {
 		return cmp.Or(cmp.Compare(a.File, b.File), cmp.Compare(a.Line, b.Line), cmp.Compare(a.Column, b.Column))
 	})
@@ -78,7 +78,7 @@ func (t Tree) finish(found []Mistake) {
 	}
 }
 
-// wordAt gives the name or value that stands at a place.
+// wordAt returns the name or value that is written at a problem's position.
 func (t Tree) wordAt(at *Mistake) string {
 	lines := strings.Split(t[at.File], "\n")
 	if at.Line > len(lines) {
@@ -98,43 +98,48 @@ type Loader struct {
 	tree     Tree
 	config   *Configuration
 	problems []Mistake
-	// roleKeys and stateKeys are what was written even where it is not valid, so that one mistake is told once.
+	// roleKeys and stateKeys hold the keys as written, even from invalid files, so that one error is not reported again wherever they
+	// are used.
 	roleKeys  []string
 	stateKeys map[string][]string
-	// shownWhen are the fields that others of one's own depend on, as written: they are looked up once all fields are known.
-	shownWhen []dependence
+	// shownWhen holds the conditions of custom fields as written. They are resolved once all fields are known.
+	shownWhen []fieldCondition
 }
 
-// files looks for files that are missing and for names that mean nothing. Folders of a newer version are left alone.
-func (l *Loader) files() {
+// checkFileNames reports required files that are missing and adds notices for unknown file names. It ignores unknown folders, which may
+// belong to a newer release.
+func (l *Loader) checkFileNames() {
 	known := map[string]bool{".": true}
 	for _, s := range l.schema.cachedFiles() {
 		known[path.Dir(s.Pattern)] = true
-		if _, there := l.tree[s.Pattern]; s.Required && !there {
-			l.problems = append(l.problems, ofFile(s.Pattern, "The file is missing. "+s.Means))
+		if _, exists := l.tree[s.Pattern]; s.Required && !exists {
+			l.problems = append(l.problems, fileProblem(s.Pattern, "The file is missing. "+s.Means))
 		}
 	}
 	for _, file := range sortedKeys(l.tree) {
-		if _, meant := l.schema.Describe(file); meant || !known[path.Dir(file)] {
+		if _, described := l.schema.Describe(file); described || !known[path.Dir(file)] {
 			continue
 		}
-		if place := l.schema.StoredPath(file); place != file {
-			l.config.Notices = append(l.config.Notices, ofFile(
-				file, "Devices with the first release of Holdfast stop following the configuration because of this file. Keep it at "+place+".",
+		if stored := l.schema.StoredPath(file); stored != file {
+			l.config.Notices = append(l.config.Notices, fileProblem(
+				file, "Devices with the first release of Holdfast stop following the configuration because of this file. Keep it at "+stored+".",
 			))
 			continue
 		}
-		meaningless := ofFile(file, "A file of this name has no meaning here. It is passed over.")
-		meaningless.Allowed = l.schema.patterns(path.Dir(file))
-		meaningless.Meant = finding.Nearest(file, meaningless.Allowed)
-		l.config.Notices = append(l.config.Notices, meaningless)
+		notice := fileProblem(file, "A file of this name has no meaning here. It is passed over.")
+		notice.Allowed = l.schema.patternsIn(path.Dir(file))
+		notice.Meant = finding.Nearest(file, notice.Allowed)
+		l.config.Notices = append(l.config.Notices, notice)
 	}
 }
 
-// ofFile is a mistake of a whole file.
-func ofFile(file, what string) Mistake { return Mistake{File: file, Line: 1, Column: 1, What: what} }
+// fileProblem returns a problem that concerns a whole file.
+func fileProblem(file, what string) Mistake {
+	return Mistake{File: file, Line: 1, Column: 1, What: what}
+}
 
-func (s *Schema) patterns(folder string) []string {
+// patternsIn returns the file patterns that are allowed in a folder.
+func (s *Schema) patternsIn(folder string) []string {
 	var allowed []string
 	for _, shape := range s.cachedFiles() {
 		if path.Dir(shape.Pattern) == folder {
@@ -144,18 +149,19 @@ func (s *Schema) patterns(folder string) []string {
 	return allowed
 }
 
-// each loads all files of a pattern, in the order of their names.
-func (l *Loader) each(pattern string, load func(file string)) {
+// loadEach calls load for every file that matches a pattern, in the order of their names.
+func (l *Loader) loadEach(pattern string, load func(file string)) {
 	for _, file := range l.tree.Matching(pattern) {
 		load(file)
 	}
 }
 
-// Read gives a file's document, or nil when the file is missing, which files has told already, or no YAML. What does not fit the file's shape is left out of
-// target, and what hangs on it is not checked.
+// Read decodes a file into target and returns its document, which the caller passes to Collect after its own checks. It returns nil if
+// the file is missing or is not YAML; the latter, and a missing required file, are reported for the caller. Values that do not match
+// the file's shape are left out of target.
 func (l *Loader) Read(file string, target any) *Document {
-	content, there := l.tree[file]
-	if !there {
+	content, exists := l.tree[file]
+	if !exists {
 		return nil
 	}
 	return l.ReadText(file, content, target)
@@ -171,43 +177,44 @@ func (l *Loader) ReadText(file, content string, target any) *Document {
 	return d
 }
 
+// Collect adds a document's problems and notices to the result of the load.
 func (l *Loader) Collect(d *Document) {
 	l.problems = append(l.problems, d.problems...)
 	l.config.Notices = append(l.config.Notices, d.notices...)
 }
 
-// KeyOf gives the key that a file's name stands for.
+// KeyOf returns the key that a file defines, which is its name without folder and extension.
 func KeyOf(file string) string { return strings.TrimSuffix(path.Base(file), path.Ext(file)) }
 
-func (l *Loader) priorities() {
+func (l *Loader) loadPriorities() {
 	var content priority.Definition
 	d := l.Read(filePriorities, &content)
 	if d == nil {
 		return
 	}
 	defer l.Collect(d)
-	if d.note(priority.Check(content)...); len(d.problems) > 0 {
+	if d.addFindings(priority.Check(content)...); len(d.problems) > 0 {
 		return
 	}
-	made, err := priority.New(content)
+	loaded, err := priority.New(content)
 	d.AddError("matrix", err)
-	l.config.Priorities = made
+	l.config.Priorities = loaded
 }
 
-// usual loads what new tickets have where nobody says otherwise.
-func (l *Loader) usual() {
+// loadTicketDefaults loads the default impact and urgency of new tickets.
+func (l *Loader) loadTicketDefaults() {
 	var content priority.Usual
-	d := l.Read(fileUsual, &content)
+	d := l.Read(fileTicketDefaults, &content)
 	if d == nil || l.config.Priorities == nil {
 		return
 	}
 	defer l.Collect(d)
-	if d.note(l.config.Priorities.CheckUsual(content)...); len(d.problems) == 0 {
+	if d.addFindings(l.config.Priorities.CheckUsual(content)...); len(d.problems) == 0 {
 		l.config.Priorities = l.config.Priorities.WithUsual(content)
 	}
 }
 
-func (l *Loader) categories() {
+func (l *Loader) loadCategories() {
 	var content struct {
 		Categories []Category `yaml:"categories"`
 	}
@@ -221,12 +228,12 @@ func (l *Loader) categories() {
 		keys[i] = c.Key
 	}
 	d.CheckUniqueKeys("categories", keys)
-	if !d.keyless() {
+	if !d.hasInvalidKey() {
 		l.config.Categories = content.Categories
 	}
 }
 
-func (l *Loader) choices() {
+func (l *Loader) loadChoiceLists() {
 	var content struct {
 		Choices map[string][]Choice `yaml:"choices"`
 	}
@@ -242,16 +249,17 @@ func (l *Loader) choices() {
 		}
 		d.CheckUniqueKeys("choices."+field, keys)
 	}
-	if !d.keyless() {
+	if !d.hasInvalidKey() {
 		l.config.Lists = content.Choices
 	}
 }
 
-// workflows loads the life cycles of all kinds that have one. Those of tickets have to be there; the others have a built-in one.
-func (l *Loader) workflows() {
+// loadWorkflowOverrides loads the files that replace built-in workflows. Workflows without a built-in default are loaded by their
+// sections.
+func (l *Loader) loadWorkflowOverrides() {
 	for _, kind := range l.schema.laterKinds() {
-		for _, file := range []string{pathOfLifecycle(kind), folderLifecycles + "/" + kind + ".yaml"} {
-			if _, there := l.tree[file]; there {
+		for _, file := range []string{laterWorkflowPath(kind), folderWorkflows + "/" + kind + ".yaml"} {
+			if _, exists := l.tree[file]; exists {
 				l.LoadWorkflow(kind, file)
 				break
 			}
@@ -259,7 +267,7 @@ func (l *Loader) workflows() {
 	}
 }
 
-// LoadWorkflow loads the life cycle of a kind and checks the fields and roles that it names.
+// LoadWorkflow loads the workflow of a kind from a file, and checks the fields and roles that it names.
 func (l *Loader) LoadWorkflow(kind, file string) {
 	content := workflow.Definition{}
 	d := l.Read(file, &content)
@@ -272,13 +280,13 @@ func (l *Loader) LoadWorkflow(kind, file string) {
 		l.stateKeys = map[string][]string{}
 	}
 	for i, s := range content.States {
-		if !d.keyless() {
+		if !d.hasInvalidKey() {
 			l.stateKeys[kind] = append(l.stateKeys[kind], s.Key)
 		}
-		content.States[i].Required = d.DropUnknown(fmt.Sprintf("states[%d].required", i), l.called(kind, s.Required), l.fieldNames(kind), "field")
+		content.States[i].Required = d.DropUnknown(fmt.Sprintf("states[%d].required", i), l.resolveFieldNames(kind, s.Required), l.fieldNames(kind), "field")
 	}
 	for i, t := range content.Transitions {
-		content.Transitions[i].Required = d.DropUnknown(fmt.Sprintf("transitions[%d].required", i), l.called(kind, t.Required), l.fieldNames(kind), "field")
+		content.Transitions[i].Required = d.DropUnknown(fmt.Sprintf("transitions[%d].required", i), l.resolveFieldNames(kind, t.Required), l.fieldNames(kind), "field")
 		l.checkRoles(d, fmt.Sprintf("transitions[%d].roles", i), t.Roles)
 		for entry, field := range map[string]string{"taken_on": t.TakenOn, "taken_after": t.TakenAfter} {
 			if field != "" {
@@ -286,19 +294,19 @@ func (l *Loader) LoadWorkflow(kind, file string) {
 			}
 		}
 	}
-	if len(d.misread) > 0 {
-		d.note(workflow.CheckParts(content)...)
+	if len(d.invalidPaths) > 0 {
+		d.addFindings(workflow.CheckParts(content)...)
 		return
 	}
-	if d.note(workflow.Check(content)...); len(d.problems) > 0 {
+	if d.addFindings(workflow.Check(content)...); len(d.problems) > 0 {
 		return
 	}
-	made, err := workflow.New(content)
+	loaded, err := workflow.New(content)
 	d.AddError("states", err)
-	l.config.Workflows[kind] = made
+	l.config.Workflows[kind] = loaded
 }
 
-// checkRoles tells roles that do not exist, unless the roles themselves could not be read.
+// checkRoles reports roles that do not exist, unless the roles file itself could not be read.
 func (l *Loader) checkRoles(d *Document, path string, roles []string) {
 	for i, role := range roles {
 		l.checkRole(d, fmt.Sprintf("%s[%d]", path, i), role)
@@ -311,8 +319,8 @@ func (l *Loader) checkRole(d *Document, path, role string) {
 	}
 }
 
-// called gives the names of fields as records know them: those of one's own may be called by their keys.
-func (l *Loader) called(kind string, words []string) []string {
+// resolveFieldNames translates names as written to stored field names. Files may refer to a custom field by its key alone.
+func (l *Loader) resolveFieldNames(kind string, words []string) []string {
 	definition, known := l.config.Kinds().Kind(kind)
 	if !known {
 		return words

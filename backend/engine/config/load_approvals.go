@@ -8,8 +8,8 @@ import (
 	"holdfast/backend/service/approval"
 )
 
-// approvalShape says who has to agree to something, with what is only said of a group in some files.
-func approvalShape(means string, further ...Field) Shape {
+// approvalShape describes an approval policy. extra adds the fields that a group has only in some files.
+func approvalShape(means string, extra ...Field) Shape {
 	return Object(means,
 		Optional("days", Integer("after which whoever may approve by their role may decide alone")),
 		Required("groups", List("each has to agree", Object("", append([]Field{
@@ -23,11 +23,11 @@ func approvalShape(means string, further ...Field) Shape {
 			Optional("over", Text("only when the first year costs more than this, such as 1000")),
 			Optional("asset_owner", Flag("the owner of each asset that the record names")),
 			Optional("colleagues", Flag("everybody in the team that has the record")),
-		}, further...)...))),
+		}, extra...)...))),
 	)
 }
 
-// approvalFile is who has to agree, as people write it.
+// approvalFile is the YAML form of an approval policy.
 type approvalFile struct {
 	Days   int `yaml:"days"`
 	Groups []struct {
@@ -47,8 +47,8 @@ type approvalFile struct {
 	} `yaml:"groups"`
 }
 
-// usualApprovals fills in who decides on the kinds whose area says it, and no file does.
-func (l *Loader) usualApprovals() {
+// applyDefaultApprovals sets the schema's default approval policy for each kind that has no file of its own.
+func (l *Loader) applyDefaultApprovals() {
 	for kind, newPolicy := range l.schema.DefaultApprovals {
 		if l.config.Approvals[kind] != nil {
 			continue
@@ -60,52 +60,53 @@ func (l *Loader) usualApprovals() {
 	}
 }
 
-// approval gives who has to agree; nil: nobody. above is the path that the groups stand below.
-func (l *Loader) approval(d *Document, above string, content *approvalFile) *approval.Policy {
+// parseApproval converts and validates an approval policy. It returns nil if content is nil. prefix is the policy's path in the
+// document.
+func (l *Loader) parseApproval(d *Document, prefix string, content *approvalFile) *approval.Policy {
 	if content == nil {
 		return nil
 	}
-	made := &approval.Policy{Days: content.Days}
+	policy := &approval.Policy{Days: content.Days}
 	for i, g := range content.Groups {
-		path := fmt.Sprintf("%sgroups[%d]", above, i)
+		path := fmt.Sprintf("%sgroups[%d]", prefix, i)
 		quorum, err := approval.ParseQuorum(g.Quorum)
 		d.AddError(path+".quorum", err)
-		if g.Role != "" && len(l.roleKeys) > 0 { // where the roles cannot be read, that is said of them
+		if g.Role != "" && len(l.roleKeys) > 0 { // an unreadable roles file is reported on its own
 			d.CheckAllowed(path+".role", g.Role, l.roleKeys, "role")
 		}
 		if !g.Owner && !g.AssetOwner && !g.Colleagues && g.Role == "" && g.Team == "" && len(g.People) == 0 {
 			d.AddProblem(path, "This names nobody. Say owner, role, team or people.", nil)
 		}
-		made.Groups = append(made.Groups, approval.Asked{
+		policy.Groups = append(policy.Groups, approval.Asked{
 			File:  d.path,
 			Label: g.Label, Owner: g.Owner, Role: g.Role, Team: g.Team, People: g.People, Quorum: quorum, Advisory: g.Advisory,
 			AssetOwner: g.AssetOwner, Colleagues: g.Colleagues,
-			When: g.When, Over: d.price(path, g.Over, "").Once,
+			When: g.When, Over: d.parsePrice(path, g.Over, "").Once,
 		})
 	}
-	return made
+	return policy
 }
 
-// approvals loads who has to agree to records of the kind that the file is called by.
-func (l *Loader) approvals(file string) {
+// loadApprovals loads the approval policy of the kind after which the file is named.
+func (l *Loader) loadApprovals(file string) {
 	var content approvalFile
 	d := l.Read(file, &content)
 	if d == nil {
 		return
 	}
 	defer l.Collect(d)
-	if kinds := l.schema.decidedKinds(); !slices.Contains(kinds, KeyOf(file)) {
+	if kinds := l.schema.approvableKinds(); !slices.Contains(kinds, KeyOf(file)) {
 		d.AddNoticeAt(Position{1, 1}, fmt.Sprintf("Nobody approves records called %q, so this file does nothing.", KeyOf(file)), kinds)
 		return
 	}
 	if l.config.Approvals == nil {
 		l.config.Approvals = map[string]*approval.Policy{}
 	}
-	l.config.Approvals[KeyOf(file)] = l.approval(d, "", &content)
+	l.config.Approvals[KeyOf(file)] = l.parseApproval(d, "", &content)
 }
 
-// decidedKinds names the kinds that people approve without a form.
-func (s *Schema) decidedKinds() []string {
+// approvableKinds returns the kinds that are approved without a form, which excludes tickets.
+func (s *Schema) approvableKinds() []string {
 	var names []string
 	for _, kind := range s.Kinds {
 		if kind.Has(trait.Approved) && !kind.Has(trait.Promised) {

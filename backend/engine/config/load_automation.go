@@ -32,7 +32,7 @@ func automationShape() Shape {
 	)
 }
 
-// actionShape is what rules and macros do. reply says what a reply is.
+// actionShape describes the action of a rule or macro. reply is the description of its reply field.
 func actionShape(reply string) Shape {
 	return Object("what is done",
 		Optional("status", Text("the state that it goes to")),
@@ -43,7 +43,7 @@ func actionShape(reply string) Shape {
 	)
 }
 
-// actionFile is an action as people write it.
+// actionFile is the YAML form of an action.
 type actionFile struct {
 	Status string            `yaml:"status"`
 	Fields map[string]string `yaml:"fields"`
@@ -52,7 +52,7 @@ type actionFile struct {
 	Note   string            `yaml:"note"`
 }
 
-// automationFile is a rule as people write it.
+// automationFile is the YAML form of an automation rule.
 type automationFile struct {
 	Label    string              `yaml:"label"`
 	Kinds    []string            `yaml:"kinds"`
@@ -64,7 +64,7 @@ type automationFile struct {
 	Then     actionFile          `yaml:"then"`
 }
 
-func (l *Loader) automation(file string) {
+func (l *Loader) loadAutomationRule(file string) {
 	var content automationFile
 	d := l.Read(file, &content)
 	if d == nil {
@@ -75,33 +75,33 @@ func (l *Loader) automation(file string) {
 	if len(rule.Kinds) == 0 {
 		rule.Kinds = l.schema.ticketKinds()
 	}
-	if !d.CheckAllAllowed("kinds", rule.Kinds, l.stagedKinds(), "kind with a life cycle") {
+	if !d.CheckAllAllowed("kinds", rule.Kinds, l.kindsWithWorkflow(), "kind with a life cycle") {
 		return
 	}
 	for _, event := range content.When {
 		rule.On = append(rule.On, automation.Event(event))
 	}
 	quiet := slices.Contains(rule.On, automation.Quiet)
-	if rule.After = d.target("after", content.After); quiet != (content.After != "") {
+	if rule.After = d.parseTarget("after", content.After); quiet != (content.After != "") {
 		d.AddProblem("when", "Quiet and after belong together: after says for how long nobody has touched the record.", nil)
 	}
 	if slices.Contains(rule.On, automation.Changed) && len(content.If)+len(content.Unless) == 0 {
 		d.AddProblem("when", "Say in if which change is meant: without a condition, every one would be.", nil)
 	}
-	rule.If, rule.Unless = l.ruleConditions(d, "if", &rule, content.If), l.ruleConditions(d, "unless", &rule, content.Unless)
-	rule.Do = l.action(d, rule.Kinds[0], &content.Then)
+	rule.If, rule.Unless = l.parseConditions(d, "if", &rule, content.If), l.parseConditions(d, "unless", &rule, content.Unless)
+	rule.Do = l.parseAction(d, rule.Kinds[0], &content.Then)
 	l.config.Automation = append(l.config.Automation, rule)
 }
 
-// action reads what is done, held against the fields and states of a kind.
-func (l *Loader) action(d *Document, kind string, then *actionFile) automation.Action {
+// parseAction converts an action and validates it against the fields and states of a kind.
+func (l *Loader) parseAction(d *Document, kind string, then *actionFile) automation.Action {
 	if states := l.stateKeys[kind]; then.Status != "" && len(states) > 0 {
 		d.CheckAllowed("then.status", then.Status, states, "state")
 	}
 	do := automation.Action{
 		File:   d.path,
 		Status: then.Status, Tags: then.Tags, Reply: then.Reply, Note: then.Note,
-		Fields: l.filledInAt(d, "then.fields", kind, then.Fields, l.fieldNames(kind)),
+		Fields: l.parseFieldValuesAt(d, "then.fields", kind, then.Fields, l.fieldNames(kind)),
 	}
 	if do.Status == "" && len(do.Fields)+len(do.Tags) == 0 && do.Reply == "" && do.Note == "" {
 		d.AddProblem("then", "It does nothing. Say status, fields, tags, reply or note.", nil)
@@ -109,8 +109,8 @@ func (l *Loader) action(d *Document, kind string, then *actionFile) automation.A
 	return do
 }
 
-// stagedKinds gives the kinds of records that follow a life cycle.
-func (l *Loader) stagedKinds() []string {
+// kindsWithWorkflow returns the kinds of records that follow a workflow.
+func (l *Loader) kindsWithWorkflow() []string {
 	var names []string
 	for _, kind := range l.config.Kinds() {
 		if kind.Has(trait.Staged) {
@@ -120,11 +120,11 @@ func (l *Loader) stagedKinds() []string {
 	return names
 }
 
-// ruleConditions reads the conditions of a rule. Their fields are those of all its kinds.
-func (l *Loader) ruleConditions(d *Document, path string, rule *automation.Rule, given map[string][]string) []record.Condition {
+// parseConditions converts the conditions of a rule. Each field must exist in all of the rule's kinds.
+func (l *Loader) parseConditions(d *Document, path string, rule *automation.Rule, given map[string][]string) []record.Condition {
 	var conditions []record.Condition
 	for _, word := range slices.Sorted(maps.Keys(given)) {
-		name := l.called(rule.Kinds[0], []string{word})[0]
+		name := l.resolveFieldNames(rule.Kinds[0], []string{word})[0]
 		for _, kind := range rule.Kinds {
 			if !d.CheckAllowed(path+"."+word, name, l.fieldNames(kind), "field") {
 				return nil

@@ -24,24 +24,24 @@ func dashboardShape() Shape {
 	)
 }
 
-func (l *Loader) dashboard(file string) {
-	one := metrics.Dashboard{Key: KeyOf(file)}
-	d := l.Read(file, &one)
+func (l *Loader) loadDashboard(file string) {
+	dashboard := metrics.Dashboard{Key: KeyOf(file)}
+	d := l.Read(file, &dashboard)
 	if d == nil {
 		return
 	}
 	defer l.Collect(d)
-	if err := one.Check(); err != nil {
+	if err := dashboard.Check(); err != nil {
 		d.AddProblem("tiles", fault.SentenceOf(err), nil)
 	}
-	l.config.Dashboards = append(l.config.Dashboards, one)
+	l.config.Dashboards = append(l.config.Dashboards, dashboard)
 }
 
-// clockwork gives a checksum of the files by which tickets have their phases and clocks.
-func clockwork(tree Tree) string {
+// slaFingerprint returns a checksum of the files that determine the phases and SLA deadlines of tickets.
+func slaFingerprint(tree Tree) string {
 	sum := sha256.New()
 	for _, file := range sortedKeys(tree) {
-		if slices.Contains([]string{"calendars", "sla", "levels", folderLifecycles}, path.Dir(file)) {
+		if slices.Contains([]string{"calendars", "sla", "levels", folderWorkflows}, path.Dir(file)) {
 			fmt.Fprintf(sum, "%q %q", file, tree[file])
 		}
 	}

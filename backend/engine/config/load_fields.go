@@ -9,7 +9,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// CustomField is a field as people define it.
+// CustomField is the YAML form of a custom field.
 type CustomField struct {
 	Key       string              `yaml:"key"`
 	Label     string              `yaml:"label"`
@@ -22,7 +22,7 @@ type CustomField struct {
 	ShownWhen map[string][]string `yaml:"shown_when"`
 }
 
-// The types of own fields, as people write them.
+// The types of custom fields, as written in the files.
 const (
 	fieldText   = "text"
 	fieldLong   = "long_text"
@@ -35,13 +35,13 @@ const (
 	fieldYesNo  = "yes_no"
 )
 
-var ownTypes = map[string]record.Type{
+var customFieldTypes = map[string]record.Type{
 	fieldText: record.TypeText, fieldLong: record.TypeMarkdown, fieldNumber: record.TypeInteger, fieldMoney: record.TypeMoney, fieldDate: record.TypeInstant,
 	fieldChoice: record.TypeChoice, fieldPerson: record.TypeRef, fieldRecord: record.TypeRef, fieldYesNo: record.TypeFlag,
 }
 
-// ownKey is what a key may look like, so that it can stand in filters, columns and commands.
-var ownKey = regexp.MustCompile(`^[a-z][a-z0-9_]{0,40}$`)
+// customFieldKey restricts keys to what can be used in filters, columns and commands.
+var customFieldKey = regexp.MustCompile(`^[a-z][a-z0-9_]{0,40}$`)
 
 func (s *Schema) fieldsShape() Shape {
 	return Object("",
@@ -52,8 +52,8 @@ func (s *Schema) fieldsShape() Shape {
 	)
 }
 
-// CustomFieldShape is what a field may say of itself, with what is only said of it in some files.
-func CustomFieldShape(further ...Field) Shape {
+// CustomFieldShape describes a custom field. extra adds the entries that only some files allow.
+func CustomFieldShape(extra ...Field) Shape {
 	return Object("", append([]Field{
 		Required("key", Text("stable: records hold it; small letters, digits and _")),
 		Required("label", Text("what people call it")),
@@ -65,11 +65,11 @@ func CustomFieldShape(further ...Field) Shape {
 		Optional("record", Text("of a record: its kind")),
 		Optional("required", Flag("whether a new record must have it")),
 		Optional("unique", Flag("whether no two records may have the same value; of a text or number")),
-	}, further...)...)
+	}, extra...)...)
 }
 
-// fields loads fields of one's own for some kinds.
-func (l *Loader) fields(file string) {
+// loadCustomFields loads one file of custom fields and adds them to the kinds that it names.
+func (l *Loader) loadCustomFields(file string) {
 	var content struct {
 		Kinds  []string      `yaml:"kinds"`
 		Fields []CustomField `yaml:"fields"`
@@ -80,126 +80,129 @@ func (l *Loader) fields(file string) {
 	}
 	defer l.Collect(d)
 	names := l.schema.KindNames()
-	if len(content.Kinds) == 0 && len(d.misread) == 0 {
+	if len(content.Kinds) == 0 && len(d.invalidPaths) == 0 {
 		d.AddNoticeAt(d.Locate("kinds"), "No kind of record is named, so nothing has these fields.", names)
 	}
 	kinds := d.DropUnknown("kinds", content.Kinds, names, "kind of record")
-	for i, own := range content.Fields {
-		definition, ok := own.Definition(d, fmt.Sprintf("fields[%d]", i), names)
+	for i, custom := range content.Fields {
+		definition, ok := custom.Definition(d, fmt.Sprintf("fields[%d]", i), names)
 		if !ok {
 			continue
 		}
 		for _, kind := range kinds {
 			if slices.ContainsFunc(l.config.Fields[kind], func(f record.Definition) bool { return f.Name == definition.Name }) {
-				d.AddProblem(fmt.Sprintf("fields[%d].key", i), fmt.Sprintf("%q is given twice for the kind %s.", own.Key, kind), nil)
+				d.AddProblem(fmt.Sprintf("fields[%d].key", i), fmt.Sprintf("%q is given twice for the kind %s.", custom.Key, kind), nil)
 				continue
 			}
 			l.config.Fields[kind] = append(l.config.Fields[kind], definition)
-			for _, on := range sortedKeys(own.ShownWhen) {
+			for _, on := range sortedKeys(custom.ShownWhen) {
 				at := d.Locate(fmt.Sprintf("fields[%d].shown_when.%s", i, on))
 				l.shownWhen = append(
 					l.shownWhen,
-					dependence{kind, definition.Name, on, own.ShownWhen[on], Mistake{File: file, Line: at.line, Column: at.column}},
+					fieldCondition{kind, definition.Name, on, custom.ShownWhen[on], Mistake{File: file, Line: at.line, Column: at.column}},
 				)
 			}
 		}
 	}
 }
 
-// Definition gives the field as records know it; false after a fault was noted.
+// Definition converts the field to a record definition. kinds are those that it may refer to. If the field is invalid, Definition
+// reports a problem below path and returns false.
 func (f *CustomField) Definition(d *Document, path string, kinds []string) (record.Definition, bool) {
-	made := record.Definition{Name: record.OwnPrefix + f.Key, Label: f.Label, Type: ownTypes[f.Type], Rule: record.RuleRegister, Required: f.Required}
-	refuse := func(at, what string, allowed []string) (record.Definition, bool) {
+	definition := record.Definition{Name: record.OwnPrefix + f.Key, Label: f.Label, Type: customFieldTypes[f.Type], Rule: record.RuleRegister, Required: f.Required}
+	reject := func(at, what string, allowed []string) (record.Definition, bool) {
 		d.AddProblem(path+"."+at, what, allowed)
-		return made, false
+		return definition, false
 	}
-	if !ownKey.MatchString(f.Key) {
-		return refuse("key", fmt.Sprintf("%q is no key: it takes small letters, digits and _, and begins with a letter.", f.Key), nil)
+	if !customFieldKey.MatchString(f.Key) {
+		return reject("key", fmt.Sprintf("%q is no key: it takes small letters, digits and _, and begins with a letter.", f.Key), nil)
 	}
 	if f.Unit != "" {
-		made.Label += " (" + f.Unit + ")"
+		definition.Label += " (" + f.Unit + ")"
 	}
 	switch f.Type {
 	case fieldDate:
-		made.Day = true
+		definition.Day = true
 	case fieldLong:
-		made.Rule, made.Searchable = record.RuleText, true
+		definition.Rule, definition.Searchable = record.RuleText, true
 	case fieldText:
-		made.Searchable, made.Filter = true, true
+		definition.Searchable, definition.Filter = true, true
 	case fieldChoice:
 		if len(f.Choices) == 0 {
-			return refuse("type", "A choice needs choices.", nil)
+			return reject("type", "A choice needs choices.", nil)
 		}
 		for _, c := range f.Choices {
-			made.Choices = append(made.Choices, record.Choice{Key: c.Key, Label: c.Label, Hint: c.Means})
+			definition.Choices = append(definition.Choices, record.Choice{Key: c.Key, Label: c.Label, Hint: c.Means})
 		}
-		made.Facet = true
+		definition.Facet = true
 	case fieldPerson:
-		made.Target, made.Facet = "person", true
+		definition.Target, definition.Facet = "person", true
 	case fieldRecord:
 		if !slices.Contains(kinds, f.Record) {
-			return refuse("record", fmt.Sprintf("There is no kind of record %q.", f.Record), kinds)
+			return reject("record", fmt.Sprintf("There is no kind of record %q.", f.Record), kinds)
 		}
-		made.Target, made.Filter = f.Record, true
+		definition.Target, definition.Filter = f.Record, true
 	case fieldYesNo:
-		made.Facet = true
+		definition.Facet = true
 	}
 	if f.Unique {
 		if f.Type != fieldText && f.Type != fieldNumber {
-			return refuse("unique", "Only a text or a number can be unique.", nil)
+			return reject("unique", "Only a text or a number can be unique.", nil)
 		}
-		made.Rule = record.RuleUnique
+		definition.Rule = record.RuleUnique
 	}
 	for _, field := range sortedKeys(f.ShownWhen) {
-		made.ShownWhen = append(made.ShownWhen, record.Condition{Field: field, Values: f.ShownWhen[field]})
+		definition.ShownWhen = append(definition.ShownWhen, record.Condition{Field: field, Values: f.ShownWhen[field]})
 	}
-	return made, true
+	return definition, true
 }
 
-// dependence is that a field of one's own is asked for by what another field of its kind says.
-type dependence struct {
+// fieldCondition says that a custom field is shown only for certain values of another field.
+type fieldCondition struct {
 	kind, field, on string
 	values          []string
-	at              Mistake // where that is written
+	at              Mistake // where the condition is written
 }
 
-// conditions finds the fields that others depend on, which may be one's own and stand in any file, and tells those that no record of the kind can have.
-func (l *Loader) conditions() {
+// resolveFieldConditions resolves the fields on which custom fields depend, which may be custom fields from any file. It adds a notice
+// for each condition that can never hold.
+func (l *Loader) resolveFieldConditions() {
 	kinds := l.config.Kinds()
-	for _, one := range l.shownWhen {
-		kind, known := kinds.Kind(one.kind)
+	for _, dependency := range l.shownWhen {
+		kind, known := kinds.Kind(dependency.kind)
 		if !known {
 			continue
 		}
-		at := slices.IndexFunc(l.config.Fields[one.kind], func(f record.Definition) bool { return f.Name == one.field })
-		field := &l.config.Fields[one.kind][at]
-		name := kind.Called(one.on)
+		at := slices.IndexFunc(l.config.Fields[dependency.kind], func(f record.Definition) bool { return f.Name == dependency.field })
+		field := &l.config.Fields[dependency.kind][at]
+		name := kind.Called(dependency.on)
 		if _, there := kind.Field(name); !there {
-			notice := one.at
-			notice.What = fmt.Sprintf("%s has no field %q; it never asks for %s there.", kind.Label, one.on, field.Label)
+			notice := dependency.at
+			notice.What = fmt.Sprintf("%s has no field %q; it never asks for %s there.", kind.Label, dependency.on, field.Label)
 			l.config.Notices = append(l.config.Notices, notice)
 		}
-		if choices := l.choosable(kind, name); len(choices) > 0 {
-			for _, value := range one.values {
+		if choices := l.possibleValues(kind, name); len(choices) > 0 {
+			for _, value := range dependency.values {
 				if !slices.Contains(choices, value) {
-					notice := one.at
-					notice.What = fmt.Sprintf("%s of %s is never %q; that never asks for %s.", one.on, kind.Label, value, field.Label)
+					notice := dependency.at
+					notice.What = fmt.Sprintf("%s of %s is never %q; that never asks for %s.", dependency.on, kind.Label, value, field.Label)
 					notice.Allowed = choices
 					l.config.Notices = append(l.config.Notices, notice)
 				}
 			}
 		}
-		field.ShownWhen = slices.Clone(field.ShownWhen) // the definition is shared by its kinds
+		field.ShownWhen = slices.Clone(field.ShownWhen) // several kinds share the definition
 		for i, condition := range field.ShownWhen {
-			if condition.Field == one.on {
+			if condition.Field == dependency.on {
 				field.ShownWhen[i].Field = name
 			}
 		}
 	}
 }
 
-// choosable gives what a field can be, as records hold it; nil for one that takes anything, and where the file that says it is missing or wrong.
-func (l *Loader) choosable(kind *record.Kind, name string) []string {
+// possibleValues returns the stored values that a field can have. It returns nil if the field takes any value, or if the file that
+// lists them is missing or invalid.
+func (l *Loader) possibleValues(kind *record.Kind, name string) []string {
 	definition, _ := kind.Field(name)
 	var keys []string
 	switch {

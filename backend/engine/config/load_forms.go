@@ -47,7 +47,7 @@ func formShape() Shape {
 	)
 }
 
-// formFile is a form as people write it.
+// formFile is the YAML form of a request form.
 type formFile struct {
 	Label       string   `yaml:"label"`
 	Description string   `yaml:"description"`
@@ -90,14 +90,14 @@ type formFile struct {
 	Done string `yaml:"done"`
 }
 
-func (l *Loader) form(file string) {
+func (l *Loader) loadForm(file string) {
 	var content formFile
 	d := l.Read(file, &content)
 	if d == nil {
 		return
 	}
 	defer l.Collect(d)
-	made := form.Form{
+	loaded := form.Form{
 		File: d.path,
 		Key:  KeyOf(file), Label: content.Label, Description: content.Description, Services: content.Services, Category: content.Category,
 		Subcategory: content.Subcategory, Title: content.Title, Currency: content.Currency,
@@ -106,23 +106,23 @@ func (l *Loader) form(file string) {
 	for i, q := range content.Questions {
 		path := fmt.Sprintf("questions[%d]", i)
 		question := form.Question{
-			Key: q.Key, Label: q.Label, Hint: q.Hint, Type: form.Type(q.Type), Required: q.Required, Price: d.price(path, q.Price, q.Monthly), When: q.When,
+			Key: q.Key, Label: q.Label, Hint: q.Hint, Type: form.Type(q.Type), Required: q.Required, Price: d.parsePrice(path, q.Price, q.Monthly), When: q.When,
 			Min: q.Min, Max: q.Max,
 		}
 		for j, c := range q.Choices {
-			price := d.price(fmt.Sprintf("%s.choices[%d]", path, j), c.Price, c.Monthly)
+			price := d.parsePrice(fmt.Sprintf("%s.choices[%d]", path, j), c.Price, c.Monthly)
 			question.Options = append(question.Options, form.Option{Key: c.Key, Label: c.Label, Price: price})
 		}
-		made.Questions = append(made.Questions, question)
+		loaded.Questions = append(loaded.Questions, question)
 	}
 	for _, t := range content.Tasks {
-		made.Tasks = append(made.Tasks, form.Task{
+		loaded.Tasks = append(loaded.Tasks, form.Task{
 			File: d.path, Key: t.Key, Label: t.Label, Description: t.Description, Team: t.Team, After: t.After, When: t.When,
 		})
 	}
-	made.Done = content.Done
-	made.Approval = l.approval(d, "approval.", content.Approval)
-	d.note(made.Check()...)
+	loaded.Done = content.Done
+	loaded.Approval = l.parseApproval(d, "approval.", content.Approval)
+	d.addFindings(loaded.Check()...)
 	if content.Category != "" && len(l.config.Categories) > 0 {
 		keys := make([]string, len(l.config.Categories))
 		for i, c := range l.config.Categories {
@@ -130,13 +130,14 @@ func (l *Loader) form(file string) {
 		}
 		d.CheckAllowed("category", content.Category, keys, "category")
 	}
-	l.config.Forms = append(l.config.Forms, made)
+	l.config.Forms = append(l.config.Forms, loaded)
 }
 
-func (d *Document) price(path, price, eachMonth string) form.Price {
-	once, fits := form.ParseMoney(price)
-	monthly, fit := form.ParseMoney(eachMonth)
-	if !fits || !fit {
+// parsePrice parses a one-off and a monthly price.
+func (d *Document) parsePrice(path, price, eachMonth string) form.Price {
+	once, onceOK := form.ParseMoney(price)
+	monthly, monthlyOK := form.ParseMoney(eachMonth)
+	if !onceOK || !monthlyOK {
 		d.AddProblem(path, "A price is written as 900 or 12.50.", nil)
 	}
 	return form.Price{Once: once, Monthly: monthly}

@@ -16,7 +16,7 @@ func macroShape() Shape {
 	)
 }
 
-// macroFile is a macro as people write it.
+// macroFile is the YAML form of a macro.
 type macroFile struct {
 	Label string     `yaml:"label"`
 	Kinds []string   `yaml:"kinds"`
@@ -24,7 +24,7 @@ type macroFile struct {
 	Then  actionFile `yaml:"then"`
 }
 
-func (l *Loader) macro(file string) {
+func (l *Loader) loadMacro(file string) {
 	var content macroFile
 	d := l.Read(file, &content)
 	if d == nil {
@@ -35,7 +35,7 @@ func (l *Loader) macro(file string) {
 	if len(macro.Kinds) == 0 {
 		macro.Kinds = l.schema.ticketKinds()
 	}
-	if !d.CheckAllAllowed("kinds", macro.Kinds, l.stagedKinds(), "kind with a life cycle") {
+	if !d.CheckAllAllowed("kinds", macro.Kinds, l.kindsWithWorkflow(), "kind with a life cycle") {
 		return
 	}
 	if macro.Digit < 0 || macro.Digit > automation.DigitMax {
@@ -48,6 +48,6 @@ func (l *Loader) macro(file string) {
 			d.AddProblem("digit", fmt.Sprintf("%q has this digit already. Choose another one, or leave it out.", other.Label), nil)
 		}
 	}
-	macro.Do = l.action(d, macro.Kinds[0], &content.Then)
+	macro.Do = l.parseAction(d, macro.Kinds[0], &content.Then)
 	l.config.Macros = append(l.config.Macros, macro)
 }

@@ -24,7 +24,7 @@ func (s *Schema) recurringShape() Shape {
 	)
 }
 
-// recurringFile is a record that comes back, as people write it.
+// recurringFile is the YAML form of a recurring record.
 type recurringFile struct {
 	Label    string            `yaml:"label"`
 	Every    string            `yaml:"every"`
@@ -40,14 +40,14 @@ type recurringFile struct {
 	Tags     []string          `yaml:"tags"`
 }
 
-func (l *Loader) recurring(file string) {
+func (l *Loader) loadRecurring(file string) {
 	content := recurringFile{Kind: l.schema.DefaultRecurringKind, Closed: string(automation.ShiftAfter)}
 	d := l.Read(file, &content)
 	if d == nil {
 		return
 	}
 	defer l.Collect(d)
-	if !d.CheckAllowed("kind", content.Kind, l.stagedKinds(), "kind with a life cycle") {
+	if !d.CheckAllowed("kind", content.Kind, l.kindsWithWorkflow(), "kind with a life cycle") {
 		return
 	}
 	seconds, isTime := ParseTimeOfDay(content.At)
@@ -56,7 +56,7 @@ func (l *Loader) recurring(file string) {
 	}
 	when := automation.Repetition{Every: content.Every, Interval: content.Interval, Days: content.Days, Seconds: seconds, Closed: automation.Shift(content.Closed)}
 	if content.From != "" {
-		when.From = d.date("from", content.From)
+		when.From = d.parseDate("from", content.From)
 	}
 	calendar := l.ResolveCalendar(d, "calendar", content.Calendar)
 	if calendar == nil && content.Calendar == noCalendar {
@@ -64,17 +64,18 @@ func (l *Loader) recurring(file string) {
 	}
 	plan, err := automation.NewPlan(when, calendar)
 	d.AddError("days", err)
-	made := automation.Recurring{
+	recurring := automation.Recurring{
 		File: d.path,
 		Key:  KeyOf(file), Label: content.Label, Kind: content.Kind, Sites: content.Sites, Tags: content.Tags, Plan: plan,
-		Fields: l.filledIn(d, content.Kind, content.Fields, l.fieldNames(content.Kind)),
+		Fields: l.parseFieldValues(d, content.Kind, content.Fields, l.fieldNames(content.Kind)),
 	}
-	if made.Fields[trait.FieldTitle] == "" {
+	if recurring.Fields[trait.FieldTitle] == "" {
 		d.AddProblem("fields", "Give it a title: people find it by that.", nil)
 	}
-	l.config.Recurring = append(l.config.Recurring, made)
+	l.config.Recurring = append(l.config.Recurring, recurring)
 }
 
+// CalendarKeys returns the sorted keys of the calendars.
 func (l *Loader) CalendarKeys() []string {
 	var keys []string
 	for key := range l.config.Calendars {

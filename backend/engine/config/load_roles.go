@@ -7,8 +7,8 @@ import (
 	"holdfast/backend/engine/policy"
 )
 
-// roles loads the roles, and what they may do with kinds of records that came after the first release.
-func (l *Loader) roles() {
+// loadRoles loads the roles, and their rights for the kinds that were added after the first release.
+func (l *Loader) loadRoles() {
 	var content struct {
 		Roles []policy.Role `yaml:"roles"`
 	}
@@ -18,22 +18,22 @@ func (l *Loader) roles() {
 	}
 	defer l.Collect(d)
 	for i, r := range content.Roles {
-		if !d.keyless() {
+		if !d.hasInvalidKey() {
 			l.roleKeys = append(l.roleKeys, r.Key)
 		}
-		d.tellLater(fmt.Sprintf("roles[%d].may", i), r.May, l.schema.Actions)
+		d.warnAboutLaterActions(fmt.Sprintf("roles[%d].may", i), r.May, l.schema.Actions)
 	}
-	l.each(filesRights, func(file string) { l.rights(file, content.Roles) })
-	if d.note(policy.Check(content.Roles, l.schema.Actions...)...); len(d.problems) > 0 {
+	l.loadEach(filesRights, func(file string) { l.loadRights(file, content.Roles) })
+	if d.addFindings(policy.Check(content.Roles, l.schema.Actions...)...); len(d.problems) > 0 {
 		return
 	}
-	made, err := policy.New(content.Roles, l.schema.Actions...)
+	loaded, err := policy.New(content.Roles, l.schema.Actions...)
 	d.AddError("roles", err)
-	l.config.Policy = made
+	l.config.Policy = loaded
 }
 
-// tellLater tells of actions that keep devices with the first release from following.
-func (d *Document) tellLater(path string, may []string, later []policy.Action) {
+// warnAboutLaterActions adds a notice for each granted action that would make devices with the first release reject the configuration.
+func (d *Document) warnAboutLaterActions(path string, may []string, later []policy.Action) {
 	for i, granted := range may {
 		if slices.ContainsFunc(later, func(a policy.Action) bool { return a.Name == granted }) {
 			d.AddNoticeAt(
@@ -48,8 +48,8 @@ func (d *Document) tellLater(path string, may []string, later []policy.Action) {
 	}
 }
 
-// rights adds to the roles what a file grants them.
-func (l *Loader) rights(file string, roles []policy.Role) {
+// loadRights adds the actions that a file grants to the given roles.
+func (l *Loader) loadRights(file string, roles []policy.Role) {
 	var content struct {
 		Rights []struct {
 			Role string   `yaml:"role"`
@@ -67,8 +67,8 @@ func (l *Loader) rights(file string, roles []policy.Role) {
 			l.checkRole(d, fmt.Sprintf("rights[%d].role", i), right.Role)
 			continue
 		}
-		// What is unknown is told here, where it stands, and grants nothing: the list of the role does without it.
-		d.note(policy.Unknown(fmt.Sprintf("rights[%d].may", i), right.May, l.schema.Actions...)...)
+		// Unknown actions are reported here, where they are written, and are not added to the role.
+		d.addFindings(policy.Unknown(fmt.Sprintf("rights[%d].may", i), right.May, l.schema.Actions...)...)
 		known := slices.DeleteFunc(slices.Clone(right.May), func(action string) bool {
 			return len(policy.Unknown("", []string{action}, l.schema.Actions...)) > 0
 		})

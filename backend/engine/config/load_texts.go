@@ -10,7 +10,7 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-func (l *Loader) template(file string) {
+func (l *Loader) loadTemplate(file string) {
 	content := Template{Key: KeyOf(file), File: file}
 	d := l.Read(file, &content)
 	if d == nil {
@@ -20,14 +20,14 @@ func (l *Loader) template(file string) {
 	names := slices.DeleteFunc(l.fieldNames(content.Kind), func(name string) bool {
 		return slices.Contains([]string{trait.FieldNumber, trait.FieldStatus, trait.FieldPriority, trait.FieldSource}, name)
 	})
-	content.Fields = l.filledIn(d, content.Kind, content.Fields, names)
+	content.Fields = l.parseFieldValues(d, content.Kind, content.Fields, names)
 	for _, section := range l.schema.Sections {
 		if section.CompleteTemplate != nil {
 			section.CompleteTemplate(&content)
 		}
 	}
 	if len(content.Tasks) > 0 && path.Dir(file) != path.Dir(filesLaterTemplate) {
-		l.config.Notices = append(l.config.Notices, ofFile(
+		l.config.Notices = append(l.config.Notices, fileProblem(
 			file, "Devices with the first release of Holdfast stop following the configuration because of this file. Keep it at templates/kinds/"+path.Base(file)+".",
 		))
 	}
@@ -37,7 +37,7 @@ func (l *Loader) template(file string) {
 	l.config.Templates = append(l.config.Templates, content)
 }
 
-func (l *Loader) reply(file string) {
+func (l *Loader) loadReply(file string) {
 	content := Reply{Key: KeyOf(file), File: file}
 	d := l.Read(file, &content)
 	if d == nil {
@@ -46,31 +46,33 @@ func (l *Loader) reply(file string) {
 	defer l.Collect(d)
 	kind := content.Kind
 	if kind == "" {
-		kind = l.schema.DefaultTicketKind // what the fields and states of a reply for all are held against
+		kind = l.schema.DefaultTicketKind // a response for all kinds is validated against this one
 	}
 	if states := l.stateKeys[kind]; content.Status != "" && len(states) > 0 {
 		d.CheckAllowed("status", content.Status, states, "state")
 	}
-	content.Fields = l.filledIn(d, kind, content.Fields, l.fieldNames(kind))
+	content.Fields = l.parseFieldValues(d, kind, content.Fields, l.fieldNames(kind))
 	l.config.Replies = append(l.config.Replies, content)
 }
 
-func (l *Loader) letterhead(file string) {
+func (l *Loader) loadLetterhead(file string) {
 	if d := l.Read(file, &l.config.Letterhead); d != nil {
 		l.Collect(d)
 	}
 }
 
-// filledIn gives the values that a text fills in by the names that records know, without those of fields that are none of the known ones.
-func (l *Loader) filledIn(d *Document, kind string, given map[string]string, known []string) map[string]string {
-	return l.filledInAt(d, "fields", kind, given, known)
+// parseFieldValues is parseFieldValuesAt for the entry "fields".
+func (l *Loader) parseFieldValues(d *Document, kind string, given map[string]string, known []string) map[string]string {
+	return l.parseFieldValuesAt(d, "fields", kind, given, known)
 }
 
-func (l *Loader) filledInAt(d *Document, at, kind string, given map[string]string, known []string) map[string]string {
+// parseFieldValuesAt validates the field values at a path and returns them by stored field name. Fields that are not among known are
+// dropped with a notice.
+func (l *Loader) parseFieldValuesAt(d *Document, at, kind string, given map[string]string, known []string) map[string]string {
 	values := make(map[string]string, len(given))
 	for _, word := range sortedKeys(given) {
 		path := at + "." + word
-		for _, name := range d.DropUnknown(path, l.called(kind, []string{word}), known, "field") {
+		for _, name := range d.DropUnknown(path, l.resolveFieldNames(kind, []string{word}), known, "field") {
 			values[name] = given[word]
 			l.checkValue(d, path, kind, name, given[word])
 		}
@@ -78,7 +80,7 @@ func (l *Loader) filledInAt(d *Document, at, kind string, given map[string]strin
 	return values
 }
 
-// checkValue tells a value that nobody could choose in the field.
+// checkValue reports a value that is not one of the field's choices.
 func (l *Loader) checkValue(d *Document, path, kind, field, value string) {
 	if l.config.Priorities == nil || l.config.Policy == nil || value == "" {
 		return
@@ -94,7 +96,7 @@ func (l *Loader) checkValue(d *Document, path, kind, field, value string) {
 	d.CheckAllowed(path, value, keys, "choice")
 }
 
-// mappingFile is a mapping as people write it.
+// mappingFile is the YAML form of an import mapping.
 type mappingFile struct {
 	Label      string            `yaml:"label"`
 	Missing    string            `yaml:"missing"`
@@ -113,22 +115,22 @@ type mappingFile struct {
 	Facts      []string          `yaml:"facts"`
 }
 
-func (l *Loader) mapping(file string) {
+func (l *Loader) loadMapping(file string) {
 	var m mappingFile
 	d := l.Read(file, &m)
 	if d == nil {
 		return
 	}
 	defer l.Collect(d)
-	made := Mapping{
-		Key: KeyOf(file), Label: m.Label, Missing: m.Missing, Zone: d.zone("zone", m.Zone), Number: m.Number, Step: m.Step, StepAt: m.StepAt,
+	loaded := Mapping{
+		Key: KeyOf(file), Label: m.Label, Missing: m.Missing, Zone: d.parseZone("zone", m.Zone), Number: m.Number, Step: m.Step, StepAt: m.StepAt,
 		StepBy: m.StepBy, OpenedAt: m.OpenedAt, OpenedBy: m.OpenedBy, StateField: m.State, States: m.States, Title: m.Title, Fields: m.Fields, Facts: m.Facts,
 	}
 	layout, ok := dateLayout(m.DateFormat)
 	if !ok {
-		d.note(finding.Finding{Path: "date_format", What: fmt.Sprintf("%q is not a date format such as DD-MM-YYYY hh:mm.", m.DateFormat)})
+		d.addFindings(finding.Finding{Path: "date_format", What: fmt.Sprintf("%q is not a date format such as DD-MM-YYYY hh:mm.", m.DateFormat)})
 	}
-	made.DateLayout = layout
+	loaded.DateLayout = layout
 	for _, name := range sortedKeys(m.States) {
 		if states := l.stateKeys[l.schema.DefaultTicketKind]; len(states) > 0 {
 			d.CheckAllowed("states."+name, m.States[name], states, "state")
@@ -141,10 +143,11 @@ func (l *Loader) mapping(file string) {
 			l.checkValue(d, path+".values."+source, l.schema.DefaultTicketKind, f.Field, f.Values[source])
 		}
 	}
-	l.config.Mappings[made.Key] = made
+	l.config.Mappings[loaded.Key] = loaded
 }
 
-// dateLayout turns "DD-MM-YYYY hh:mm" into the layout of Go's time package. A format needs year, month and day.
+// dateLayout converts a format such as "DD-MM-YYYY hh:mm" to a layout of package time. It returns false unless year, month and day each
+// occur once.
 func dateLayout(format string) (string, bool) {
 	for _, part := range []string{"YYYY", "MM", "DD"} {
 		if strings.Count(format, part) != 1 {
@@ -154,33 +157,33 @@ func dateLayout(format string) (string, bool) {
 	return strings.NewReplacer("YYYY", "2006", "MM", "01", "DD", "02", "hh", "15", "mm", "04", "ss", "05").Replace(format), true
 }
 
-// runbook loads Markdown whose head, between two lines of three dashes, is YAML.
-func (l *Loader) runbook(file string) {
+// loadRunbook loads a Markdown file with YAML front matter.
+func (l *Loader) loadRunbook(file string) {
 	const fence = "---\n"
 	content := l.tree[file]
 	rest, begun := strings.CutPrefix(content, fence)
 	head, body, ended := strings.Cut(rest, "\n"+fence)
 	if !begun || !ended {
-		l.problems = append(l.problems, ofFile(file, "A runbook begins with a head between two lines of three dashes, which gives its title."))
+		l.problems = append(l.problems, fileProblem(file, "A runbook begins with a head between two lines of three dashes, which gives its title."))
 		return
 	}
-	made := Runbook{Path: file, Body: strings.TrimLeft(body, "\n")}
-	d := readDocument(file, head+"\n", 1, l.schema.shapeOf(file), &made)
+	loaded := Runbook{Path: file, Body: strings.TrimLeft(body, "\n")}
+	d := readDocument(file, head+"\n", 1, l.schema.shapeOf(file), &loaded)
 	defer l.Collect(d)
 	if d.unreadable {
 		return
 	}
-	l.checkRoles(d, "roles", made.Roles)
-	if made.Review != "" {
-		d.date("review", made.Review)
+	l.checkRoles(d, "roles", loaded.Roles)
+	if loaded.Review != "" {
+		d.parseDate("review", loaded.Review)
 	}
-	if made.Minutes < 0 {
-		d.note(finding.Finding{Path: "minutes", What: "A runbook cannot take less than no time."})
+	if loaded.Minutes < 0 {
+		d.addFindings(finding.Finding{Path: "minutes", What: "A runbook cannot take less than no time."})
 	}
-	if strings.TrimSpace(made.Body) == "" {
-		d.note(finding.Finding{Path: "title", What: "The runbook has a head and nothing to do."})
+	if strings.TrimSpace(loaded.Body) == "" {
+		d.addFindings(finding.Finding{Path: "title", What: "The runbook has a head and nothing to do."})
 	}
-	l.config.Runbooks = append(l.config.Runbooks, made)
+	l.config.Runbooks = append(l.config.Runbooks, loaded)
 }
 
 func sortedKeys[V any](m map[string]V) []string {

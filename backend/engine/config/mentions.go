@@ -7,24 +7,25 @@ import (
 	"holdfast/backend/engine/reference"
 )
 
-// captions are the keys whose values are shown to people and never name a record.
-var captions = []string{"label", "title", "description", "key", "category", "subcategory"}
+// displayKeys are the YAML keys whose values are only displayed and never name a record.
+var displayKeys = []string{"label", "title", "description", "key", "category", "subcategory"}
 
 // Mentions reports whether a YAML file has a name as one of its values.
 func Mentions(content, name string) bool {
 	var document any
-	return decode(quoteHours(content), &document) == nil && mentions(document, reference.Key(name))
+	return decode(quoteHours(content), &document) == nil && containsValue(document, reference.Key(name))
 }
 
-func mentions(node any, key string) bool {
+// containsValue reports whether a decoded YAML node has a value with the given reference key, outside displayKeys.
+func containsValue(node any, key string) bool {
 	switch node := node.(type) {
 	case nil:
 		return false
 	case []any:
-		return slices.ContainsFunc(node, func(item any) bool { return mentions(item, key) })
+		return slices.ContainsFunc(node, func(item any) bool { return containsValue(item, key) })
 	case map[string]any:
 		for name, value := range node {
-			if !slices.Contains(captions, name) && mentions(value, key) {
+			if !slices.Contains(displayKeys, name) && containsValue(value, key) {
 				return true
 			}
 		}
@@ -33,7 +34,7 @@ func mentions(node any, key string) bool {
 	return reference.Key(fmt.Sprint(node)) == key
 }
 
-// ReadFile gives one file of a version, or "" where the version has no such file.
+// ReadFile returns one file of a commit, or "" if the commit has no such file.
 func (r *Repository) ReadFile(commit Hash, path string) (string, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

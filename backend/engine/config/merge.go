@@ -13,31 +13,31 @@ import (
 	"holdfast/backend/engine/record/textmerge"
 )
 
-// FileConflict is one file that a person has to settle.
+// FileConflict is a file that a person has to merge by hand.
 type FileConflict struct {
 	Path string
 	What string // why, in one sentence
 	// Base, Ours and Theirs are the three contents; Missing lists which of them ("base", "ours", "theirs") do not exist.
 	Base, Ours, Theirs string
 	Missing            []string
-	// Merged is ours with every change of theirs that does not conflict; Regions are the places that do.
+	// Merged is ours with all non-conflicting changes of theirs applied. Regions are the conflicting parts.
 	Merged  string
 	Regions []textmerge.Region
 }
 
-// Merged is what came of a merge: a commit, or conflicts and no commit.
+// MergeResult is the outcome of a merge: a commit, or the conflicts that prevented one. MergePreferringOurs sets both.
 type Merged struct {
 	Commit    Hash
 	Conflicts []FileConflict
 }
 
-// Merge brings two versions together, tree by tree and then line by line, and commits the result with both as parents. Where one already
-// contains the other, that one is the answer. An empty base means the last common ancestor. No branch moves.
-func (r *Repository) Merge(ctx context.Context, base, ours, theirs Hash, entry Entry) (Merged, error) {
+// Merge merges two commits, file by file and then line by line, and commits the result with both as parents. If one already contains
+// the other, it returns that one. An empty base means their merge base. It moves no branch.
+func (r *Repository) Merge(ctx context.Context, base, ours, theirs Hash, info Entry) (Merged, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	s := r.storage()
-	common, err := commonBase(s, ours, theirs)
+	common, err := mergeBase(s, ours, theirs)
 	if err != nil {
 		return Merged{}, err
 	}
@@ -50,24 +50,24 @@ func (r *Repository) Merge(ctx context.Context, base, ours, theirs Hash, entry E
 	if base == "" {
 		base = common
 	}
-	return r.mergeInto(ctx, s, base, ours, theirs, []Hash{ours, theirs}, entry)
+	return r.mergeAndCommit(ctx, s, base, ours, theirs, []Hash{ours, theirs}, info)
 }
 
-// MergeKeeping is Merge, except that conflicts do not keep it from a commit: where both sides changed the same lines, or one removed what the other changed,
-// ours stays. The conflicts say where that is, for a person to look through.
-func (r *Repository) MergeKeeping(ctx context.Context, ours, theirs Hash, entry Entry) (Merged, error) {
-	merged, err := r.Merge(ctx, "", ours, theirs, entry)
+// MergePreferringOurs is like Merge, but always commits. Where both sides changed the same lines, or one removed a file that the other
+// changed, ours wins. The conflicts are still returned, for a person to review.
+func (r *Repository) MergeKeeping(ctx context.Context, ours, theirs Hash, info Entry) (Merged, error) {
+	merged, err := r.Merge(ctx, "", ours, theirs, info)
 	if err != nil || merged.Commit != "" {
 		return merged, err
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	s := r.storage()
-	common, err := commonBase(s, ours, theirs)
+	common, err := mergeBase(s, ours, theirs)
 	if err != nil {
 		return Merged{}, err
 	}
-	trees, err := readThree(ctx, s, common, ours, theirs)
+	trees, err := readMergeTrees(ctx, s, common, ours, theirs)
 	if err != nil {
 		return Merged{}, err
 	}
@@ -81,17 +81,17 @@ func (r *Repository) MergeKeeping(ctx context.Context, ours, theirs Hash, entry 
 	if err != nil {
 		return Merged{}, err
 	}
-	after, err := r.apply(ctx, s, before, changesTo(trees[1], kept))
+	after, err := r.applyEdits(ctx, s, before, editsBetween(trees[1], kept))
 	if err != nil {
 		return Merged{}, err
 	}
-	merged.Commit, err = r.writeCommit(s, []Hash{ours, theirs}, after, entry)
+	merged.Commit, err = r.writeCommit(s, []Hash{ours, theirs}, after, info)
 	return merged, err
 }
 
-// Revert takes back what one commit changed, against its first parent, on top of head, and commits that. No branch moves. Later changes
-// of the same lines make conflicts.
-func (r *Repository) Revert(ctx context.Context, head, commit Hash, entry Entry) (Merged, error) {
+// Revert undoes the changes that a commit made to its first parent, and commits the result on top of head. It moves no branch. Later
+// changes to the same lines cause conflicts.
+func (r *Repository) Revert(ctx context.Context, head, commit Hash, info Entry) (Merged, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	s := r.storage()
@@ -102,11 +102,12 @@ func (r *Repository) Revert(ctx context.Context, head, commit Hash, entry Entry)
 	if c.NumParents() == 0 {
 		return Merged{}, fault.New(fault.Invalid, "config.Revert", "The first version cannot be taken back: nothing came before it.")
 	}
-	return r.mergeInto(ctx, s, commit, head, Hash(c.ParentHashes[0].String()), []Hash{head}, entry)
+	return r.mergeAndCommit(ctx, s, commit, head, Hash(c.ParentHashes[0].String()), []Hash{head}, info)
 }
 
-func (r *Repository) mergeInto(ctx context.Context, s *filesystem.Storage, base, ours, theirs Hash, parents []Hash, entry Entry) (Merged, error) {
-	trees, err := readThree(ctx, s, base, ours, theirs)
+// mergeAndCommit merges three versions and, unless there are conflicts, commits the result with the given parents.
+func (r *Repository) mergeAndCommit(ctx context.Context, s *filesystem.Storage, base, ours, theirs Hash, parents []Hash, info Entry) (Merged, error) {
+	trees, err := readMergeTrees(ctx, s, base, ours, theirs)
 	if err != nil {
 		return Merged{}, err
 	}
@@ -118,19 +119,19 @@ func (r *Repository) mergeInto(ctx context.Context, s *filesystem.Storage, base,
 	if err != nil {
 		return Merged{}, err
 	}
-	after, err := r.apply(ctx, s, before, changesTo(trees[1], merged))
+	after, err := r.applyEdits(ctx, s, before, editsBetween(trees[1], merged))
 	if err != nil {
 		return Merged{}, err
 	}
 	if len(parents) == 1 && maps.Equal(before, after) {
 		return Merged{Commit: ours}, nil
 	}
-	commit, err := r.writeCommit(s, parents, after, entry)
+	commit, err := r.writeCommit(s, parents, after, info)
 	return Merged{Commit: commit}, err
 }
 
-// readThree reads the trees of the last common ancestor, which may be none, and of both sides.
-func readThree(ctx context.Context, s *filesystem.Storage, base, ours, theirs Hash) (trees [3]Tree, err error) {
+// readMergeTrees reads the files of the merge base, which may be empty, and of both sides.
+func readMergeTrees(ctx context.Context, s *filesystem.Storage, base, ours, theirs Hash) (trees [3]Tree, err error) {
 	for i, commit := range []Hash{base, ours, theirs} {
 		if commit == "" {
 			trees[i] = Tree{}
@@ -141,25 +142,25 @@ func readThree(ctx context.Context, s *filesystem.Storage, base, ours, theirs Ha
 	return trees, nil
 }
 
-// changesTo gives the changes that lead from one version to another.
-func changesTo(from, to Tree) []FileEdit {
-	var changes []FileEdit
+// editsBetween returns the edits that turn one tree into another.
+func editsBetween(from, to Tree) []FileEdit {
+	var edits []FileEdit
 	for _, path := range sortedKeys(from) {
 		if _, kept := to[path]; !kept {
-			changes = append(changes, FileEdit{Path: path, Remove: true})
+			edits = append(edits, FileEdit{Path: path, Remove: true})
 		}
 	}
 	for _, path := range sortedKeys(to) {
 		if old, existed := from[path]; !existed || old != to[path] {
-			changes = append(changes, FileEdit{Path: path, Content: to[path]})
+			edits = append(edits, FileEdit{Path: path, Content: to[path]})
 		}
 	}
-	return changes
+	return edits
 }
 
-// commonBase gives the last common ancestor, or "" when the histories never met. Of several, as after crossing merges, it takes
-// the newest, then the smallest hash, so that every device takes the same.
-func commonBase(s *filesystem.Storage, ours, theirs Hash) (Hash, error) {
+// mergeBase returns the best common ancestor, or "" if the histories are unrelated. Of several, as after criss-cross merges, it picks
+// the newest and then the smallest hash, so that every device picks the same.
+func mergeBase(s *filesystem.Storage, ours, theirs Hash) (Hash, error) {
 	a, err := readCommit(s, ours)
 	if err != nil {
 		return "", err
@@ -170,7 +171,7 @@ func commonBase(s *filesystem.Storage, ours, theirs Hash) (Hash, error) {
 	}
 	bases, err := a.MergeBase(b)
 	if err != nil || len(bases) == 0 {
-		return "", damaged(err, "config.Merge")
+		return "", wrapCorrupt(err, "config.Merge")
 	}
 	best := slices.MinFunc(bases, func(x, y *object.Commit) int {
 		if c := y.Committer.When.Compare(x.Committer.When); c != 0 {
@@ -181,7 +182,7 @@ func commonBase(s *filesystem.Storage, ours, theirs Hash) (Hash, error) {
 	return Hash(best.Hash.String()), nil
 }
 
-// mergeTrees merges file by file. The conflicts name files in the order of their paths.
+// mergeTrees merges file by file. The conflicts are sorted by path.
 func mergeTrees(base, ours, theirs Tree) (Tree, []FileConflict) {
 	merged := Tree{}
 	var conflicts []FileConflict
@@ -195,10 +196,10 @@ func mergeTrees(base, ours, theirs Tree) (Tree, []FileConflict) {
 			merged[path] = content
 		}
 	}
-	if one, other, found := collision(sortedKeys(merged)); found && len(conflicts) == 0 {
+	if one, other, found := findCollision(sortedKeys(merged)); found && len(conflicts) == 0 {
 		conflicts = append(conflicts, FileConflict{
 			Path: strings.TrimSuffix(one, "/"), What: "It cannot be kept beside " + other + " on every computer. Rename one of them.",
-			Base: base[one], Ours: ours[one], Theirs: theirs[one], Missing: missing(one, base, ours, theirs), Merged: merged[one],
+			Base: base[one], Ours: ours[one], Theirs: theirs[one], Missing: missingSides(one, base, ours, theirs), Merged: merged[one],
 		})
 	}
 	return merged, conflicts
@@ -215,7 +216,7 @@ func mergeFile(path string, base, ours, theirs Tree) (content string, keep bool,
 	case inOurs == inBase && o == b:
 		return t, inTheirs, nil
 	}
-	conflict = &FileConflict{Path: path, Base: b, Ours: o, Theirs: t, Missing: missing(path, base, ours, theirs), Merged: o}
+	conflict = &FileConflict{Path: path, Base: b, Ours: o, Theirs: t, Missing: missingSides(path, base, ours, theirs), Merged: o}
 	if !inOurs {
 		conflict.What, conflict.Merged = "It was removed here and changed there.", t
 		return "", false, conflict
@@ -232,7 +233,8 @@ func mergeFile(path string, base, ours, theirs Tree) (content string, keep bool,
 	return "", false, conflict
 }
 
-func missing(path string, base, ours, theirs Tree) []string {
+// missingSides returns the names of the sides ("base", "ours", "theirs") that do not have a file.
+func missingSides(path string, base, ours, theirs Tree) []string {
 	var names []string
 	for i, tree := range []Tree{base, ours, theirs} {
 		if _, there := tree[path]; !there {

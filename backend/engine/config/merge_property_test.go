@@ -9,7 +9,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// drawTree gives a version that every system could keep, of few files, so that changes of the same file are common.
+// drawTree generates a portable tree with few files, so that both sides often change the same one.
 func drawTree() *rapid.Generator[Tree] {
 	paths := []string{"a.md", "b.md", "d/a.md", "d/b.md", "D/c.md", "d", "A.md"}
 	tree := rapid.Custom(func(t *rapid.T) Tree {
@@ -22,8 +22,8 @@ func drawTree() *rapid.Generator[Tree] {
 	return tree.Filter(func(tree Tree) bool { return checkPaths(sortedKeys(tree)) == nil })
 }
 
-// Whatever two people change, a merge holds what only one of them changed, never makes files that some system cannot keep, names what it
-// cannot settle, and does not depend on who merges.
+// A merge keeps what only one side changed, never produces paths that are not portable, reports what it cannot resolve, and is
+// symmetric.
 func TestMergeProperties(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		base, ours, theirs := drawTree().Draw(t, "base"), drawTree().Draw(t, "ours"), drawTree().Draw(t, "theirs")

@@ -13,7 +13,7 @@ import (
 
 func merge(t testing.TB, r *config.Repository, ours, theirs config.Hash) config.Merged {
 	t.Helper()
-	merged, err := r.Merge(context.Background(), "", ours, theirs, by("bo", 9))
+	merged, err := r.Merge(context.Background(), "", ours, theirs, commitInfo("bo", 9))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -73,7 +73,7 @@ func TestMergeConflicts(t *testing.T) {
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
 			r := open(t, t.TempDir())
-			first, err := r.Init(context.Background(), base, by("ana", 0))
+			first, err := r.Init(context.Background(), base, commitInfo("ana", 0))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -92,17 +92,17 @@ func TestMergeConflicts(t *testing.T) {
 	}
 }
 
-// After crossing merges there are two last common ancestors; every device takes the same one.
+// After criss-cross merges there are two merge bases, and every device picks the same one.
 func TestMergeAfterCrossingMerges(t *testing.T) {
 	ctx, r := context.Background(), open(t, t.TempDir())
 	base := commit(t, r, "", 0, set("a.md", "1\n2\n3\n4\n5\n"))
 	one := commit(t, r, base, 1, set("a.md", "one\n2\n3\n4\n5\n"))
 	two := commit(t, r, base, 2, set("a.md", "1\n2\n3\n4\nfive\n"))
-	left, err := r.Merge(ctx, "", one, two, by("ana", 3))
+	left, err := r.Merge(ctx, "", one, two, commitInfo("ana", 3))
 	if err != nil {
 		t.Fatal(err)
 	}
-	right, err := r.Merge(ctx, "", two, one, by("bo", 4))
+	right, err := r.Merge(ctx, "", two, one, commitInfo("bo", 4))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -112,7 +112,7 @@ func TestMergeAfterCrossingMerges(t *testing.T) {
 	if first.Commit == "" || !maps.Equal(files(t, r, first.Commit), files(t, r, second.Commit)) {
 		t.Fatalf("%+v and %+v", first, second)
 	}
-	explicit, err := r.Merge(ctx, base, left.Commit, right.Commit, by("bo", 9))
+	explicit, err := r.Merge(ctx, base, left.Commit, right.Commit, commitInfo("bo", 9))
 	if err != nil || explicit.Commit != first.Commit {
 		t.Errorf("with the base named: %+v, %v", explicit, err)
 	}
@@ -123,21 +123,21 @@ func TestRevert(t *testing.T) {
 	first := commit(t, r, "", 0, set("a.md", "1\n2\n3\n"))
 	second := commit(t, r, first, 1, set("a.md", "1\nzwei\n3\n"), set("b.md", "b"))
 	third := commit(t, r, second, 2, set("c.md", "c"))
-	reverted, err := r.Revert(ctx, third, second, by("bo", 3))
+	reverted, err := r.Revert(ctx, third, second, commitInfo("bo", 3))
 	if err != nil || len(reverted.Conflicts) > 0 {
 		t.Fatalf("%+v, %v", reverted, err)
 	}
 	if got, want := files(t, r, reverted.Commit), (config.Tree{"a.md": "1\n2\n3\n", "c.md": "c"}); !maps.Equal(got, want) {
 		t.Errorf("got %q", got)
 	}
-	again, err := r.Revert(ctx, reverted.Commit, second, by("bo", 4))
+	again, err := r.Revert(ctx, reverted.Commit, second, commitInfo("bo", 4))
 	if err != nil || again.Commit != reverted.Commit {
 		t.Errorf("taking it back twice: %+v, %v", again, err)
 	}
 	fourth := commit(t, r, third, 5, set("a.md", "1\nzwo\n3\n"))
-	if got, err := r.Revert(ctx, fourth, second, by("bo", 6)); err != nil || len(got.Conflicts) != 1 {
+	if got, err := r.Revert(ctx, fourth, second, commitInfo("bo", 6)); err != nil || len(got.Conflicts) != 1 {
 		t.Errorf("a later change of the same line: %+v, %v", got, err)
 	}
-	_, err = r.Revert(ctx, third, first, by("bo", 7))
+	_, err = r.Revert(ctx, third, first, commitInfo("bo", 7))
 	wantFault(t, err, fault.Invalid)
 }

@@ -16,13 +16,13 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// writeObject stores an object durably, unless it is here and whole. go-git does not sync what it writes, so this does not go through it.
+// writeObject stores an object durably, unless an intact copy exists. It bypasses go-git, which does not sync what it writes.
 func (r *Repository) writeObject(s *filesystem.Storage, kind plumbing.ObjectType, content []byte) (plumbing.Hash, error) {
 	const op = "config.writeObject"
 	hash := plumbing.ComputeHash(kind, content)
 	file := filepath.Join(r.dir, "objects", hash.String()[:2], hash.String()[2:])
 	if s.HasEncodedObject(hash) == nil {
-		if whole(s, hash) {
+		if isIntact(s, hash) {
 			return hash, nil
 		}
 		if err := os.Remove(file); err != nil && !errors.Is(err, os.ErrNotExist) {
@@ -34,7 +34,7 @@ func (r *Repository) writeObject(s *filesystem.Storage, kind plumbing.ObjectType
 	}
 	var packed bytes.Buffer
 	z := zlib.NewWriter(&packed)
-	_, err := z.Write(plumbingHeader(kind, len(content)))
+	_, err := z.Write(objectHeader(kind, len(content)))
 	_, contentErr := z.Write(content)
 	if err := errors.Join(err, contentErr, z.Close()); err != nil {
 		return hash, fault.Wrap(err, fault.Internal, op, "The configuration could not be compressed.")
@@ -42,7 +42,7 @@ func (r *Repository) writeObject(s *filesystem.Storage, kind plumbing.ObjectType
 	return hash, diskfile.Replace(file, packed.Bytes(), 0o444)
 }
 
-// makeFolder makes a folder unless it is there, so that a power cut cannot take it away again with what is written into it.
+// makeFolder creates a folder if it is missing and syncs its parent, so that a power cut cannot lose it along with its files.
 func makeFolder(path string) error {
 	err := os.Mkdir(path, 0o755)
 	if errors.Is(err, os.ErrExist) {
@@ -54,33 +54,33 @@ func makeFolder(path string) error {
 	return diskfile.SyncFolder(filepath.Dir(path))
 }
 
-// whole reports whether an object that is here has the content that its name promises.
-func whole(s *filesystem.Storage, hash plumbing.Hash) bool {
+// isIntact reports whether a stored object matches its hash.
+func isIntact(s *filesystem.Storage, hash plumbing.Hash) bool {
 	o, err := s.EncodedObject(plumbing.AnyObject, hash)
 	if err != nil {
 		return false
 	}
-	content, err := contentOf(o)
+	content, err := readObjectContent(o)
 	return err == nil && plumbing.ComputeHash(o.Type(), content) == hash
 }
 
-// contentOf reads an object, up to the most that one may have.
-func contentOf(o plumbing.EncodedObject) ([]byte, error) {
+// readObjectContent reads an object, and fails if it is larger than maxObjectBytes.
+func readObjectContent(o plumbing.EncodedObject) ([]byte, error) {
 	reader, err := o.Reader()
 	if err != nil {
 		return nil, err
 	}
-	content, err := io.ReadAll(io.LimitReader(reader, objectBytesMax+1))
+	content, err := io.ReadAll(io.LimitReader(reader, maxObjectBytes+1))
 	if err = errors.Join(err, reader.Close()); err != nil {
 		return nil, err
 	}
-	if len(content) > objectBytesMax {
+	if len(content) > maxObjectBytes {
 		return nil, errors.New("the object is too large")
 	}
 	return content, nil
 }
 
-// readCommit gives a commit, or a NotFound fault when it is not here and a Corrupt one when it is damaged.
+// readCommit returns a commit. The error is a NotFound fault if it is not on this device, and a Corrupt fault if it is damaged.
 func readCommit(s *filesystem.Storage, hash Hash) (*object.Commit, error) {
 	const op = "config.readCommit"
 	if _, err := ParseHash(string(hash)); err != nil {
@@ -91,12 +91,13 @@ func readCommit(s *filesystem.Storage, hash Hash) (*object.Commit, error) {
 	case errors.Is(err, plumbing.ErrObjectNotFound):
 		return nil, fault.Newf(fault.NotFound, op, "The version %s of the configuration is not on this device.", hash)
 	case err != nil:
-		return nil, damaged(err, op)
+		return nil, wrapCorrupt(err, op)
 	}
 	return commit, nil
 }
 
-func damaged(err error, op string) error {
+// wrapCorrupt wraps an error as a Corrupt fault. It returns nil for nil.
+func wrapCorrupt(err error, op string) error {
 	if err == nil {
 		return nil
 	}

@@ -2,19 +2,19 @@ package config
 
 import "strings"
 
-// Outline writes what a file may hold as a file would look: every name, with what it takes. What can be left out ends with "(optional)".
+// Outline returns a skeleton of the file, with every entry and the type of its value. Optional entries end with "(optional)".
 func (s FileShape) Outline() string {
 	if strings.HasSuffix(s.Pattern, ".md") && len(s.Shape.Fields) == 0 {
 		return ""
 	}
-	lines := outlineOf(s.Shape, "")
+	lines := outlineFields(s.Shape, "")
 	if strings.HasSuffix(s.Pattern, ".md") {
 		lines = append(append([]string{"---"}, lines...), "---", "…")
 	}
 	return strings.Join(lines, "\n")
 }
 
-func outlineOf(shape Shape, indent string) []string {
+func outlineFields(shape Shape, indent string) []string {
 	var lines []string
 	for _, field := range shape.Fields {
 		optional := ""
@@ -30,14 +30,14 @@ func outlineEntry(name string, shape Shape, indent, optional string) []string {
 	head := indent + name + ":"
 	switch shape.Type {
 	case ShapeObject:
-		return append([]string{head + optional}, outlineOf(shape, indent+"  ")...)
+		return append([]string{head + optional}, outlineFields(shape, indent+"  ")...)
 	case ShapeMap:
 		return append([]string{head + optional}, outlineEntry("…", *shape.Item, indent+"  ", "")...)
 	case ShapeList:
 		if shape.Item.Type != ShapeObject {
 			return []string{head + " [" + outlineValue(*shape.Item) + ", …]" + optional}
 		}
-		lines := outlineOf(*shape.Item, indent+"    ")
+		lines := outlineFields(*shape.Item, indent+"    ")
 		if len(lines) > 0 {
 			lines[0] = indent + "  - " + strings.TrimPrefix(lines[0], indent+"    ")
 		}

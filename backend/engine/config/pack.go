@@ -14,17 +14,17 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// Bounds of one pack, so that a hostile one costs a bounded amount of memory and time.
+// Limits of one pack, so that a hostile one costs a bounded amount of memory and time.
 const (
-	packBytesMax   = 16 << 20
-	packObjectsMax = 50_000
-	packTotalMax   = 64 << 20 // bytes of all objects, unpacked
-	objectBytesMax = fileBytesMax
-	parentsMax     = 16
+	maxPackBytes     = 16 << 20
+	maxPackObjects   = 50_000
+	maxUnpackedBytes = 64 << 20 // bytes of all objects, unpacked
+	maxObjectBytes   = maxFileBytes
+	maxParents       = 16
 )
 
-// Pack gives the objects of the wanted commits and their history, without those that the commits in have bring along, as a git pack without
-// deltas. Commits in have that are not here are passed over.
+// Pack returns a git pack, without deltas, of the objects that are reachable from want but not from have. It ignores commits in have
+// that are not on this device.
 func (r *Repository) Pack(ctx context.Context, have, want []Hash) ([]byte, error) {
 	const op = "config.Pack"
 	r.mu.Lock()
@@ -47,21 +47,21 @@ func (r *Repository) Pack(ctx context.Context, have, want []Hash) ([]byte, error
 	}
 	objects, err := revlist.Objects(s, wanted, known)
 	if err != nil {
-		return nil, damaged(err, op)
+		return nil, wrapCorrupt(err, op)
 	}
 	slices.SortFunc(objects, func(a, b plumbing.Hash) int { return bytes.Compare(a[:], b[:]) })
 	var out bytes.Buffer
 	if _, err := packfile.NewEncoder(&out, s, false).Encode(objects, 0); err != nil {
-		return nil, damaged(err, op)
+		return nil, wrapCorrupt(err, op)
 	}
-	if out.Len() > packBytesMax {
-		return nil, fault.Newf(fault.Invalid, op, "The publication is larger than %d MiB. Publish in smaller steps.", packBytesMax>>20)
+	if out.Len() > maxPackBytes {
+		return nil, fault.Newf(fault.Invalid, op, "The publication is larger than %d MiB. Publish in smaller steps.", maxPackBytes>>20)
 	}
 	return out.Bytes(), nil
 }
 
-// packed is one object of a pack that was read and found well formed.
-type packed struct {
+// packObject is a well-formed object that was read from a pack.
+type packObject struct {
 	kind    plumbing.ObjectType
 	content []byte
 	links   []link
@@ -73,9 +73,9 @@ type link struct {
 	kind plumbing.ObjectType
 }
 
-// Unpack stores the objects of a pack. All of it is checked first, and nothing is stored unless every object is well formed, small enough, of a
-// kind that a configuration needs, named so that every system can keep it, and leads only to objects that are in the pack or here. Deltas,
-// links, submodules and tags are refused. No branch moves. Doing it twice does no harm and mends what is damaged.
+// Unpack validates a whole pack and then stores its objects. Every object must be well formed, within the size limits, a commit, tree
+// or blob, portably named, and refer only to objects in the pack or the repository. Deltas, symbolic links, submodules and tags are
+// rejected. It moves no branch. Unpacking the same pack again is harmless and replaces damaged objects.
 func (r *Repository) Unpack(ctx context.Context, pack []byte) error {
 	objects, order, err := readPack(pack)
 	if err != nil {
@@ -84,8 +84,8 @@ func (r *Repository) Unpack(ctx context.Context, pack []byte) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	s := r.storage()
-	check := closure{objects: objects, storage: s, extents: map[plumbing.Hash]extent{}}
-	if err := check.run(order); err != nil {
+	check := packChecker{objects: objects, storage: s, sizes: map[plumbing.Hash]treeSize{}}
+	if err := check.check(order); err != nil {
 		return err
 	}
 	for _, hash := range order {
@@ -100,25 +100,25 @@ func (r *Repository) Unpack(ctx context.Context, pack []byte) error {
 	return nil
 }
 
-// readPack reads all objects of a pack, what others lead to before what leads there.
-func readPack(pack []byte) (map[plumbing.Hash]packed, []plumbing.Hash, error) {
+// readPack reads all objects of a pack. It also returns their hashes in dependency order.
+func readPack(pack []byte) (map[plumbing.Hash]packObject, []plumbing.Hash, error) {
 	const header, trailer = 12, sha1.Size
 	switch {
-	case len(pack) > packBytesMax:
-		return nil, nil, badPack("It is larger than any publication may be.")
+	case len(pack) > maxPackBytes:
+		return nil, nil, invalidPackError("It is larger than any publication may be.")
 	case len(pack) < header+trailer || string(pack[:4]) != "PACK" || binary.BigEndian.Uint32(pack[4:]) != 2:
-		return nil, nil, badPack("It is not a git pack.")
+		return nil, nil, invalidPackError("It is not a git pack.")
 	}
 	body, sum := pack[:len(pack)-trailer], pack[len(pack)-trailer:]
 	if want := sha1.Sum(body); !bytes.Equal(want[:], sum) {
-		return nil, nil, badPack("Its checksum is wrong.")
+		return nil, nil, invalidPackError("Its checksum is wrong.")
 	}
 	count := binary.BigEndian.Uint32(pack[8:])
-	if count > packObjectsMax {
-		return nil, nil, badPack("It holds more objects than any publication may.")
+	if count > maxPackObjects {
+		return nil, nil, invalidPackError("It holds more objects than any publication may.")
 	}
-	in := packReader{rest: bytes.NewReader(body[header:]), left: packTotalMax}
-	objects := map[plumbing.Hash]packed{}
+	in := packReader{rest: bytes.NewReader(body[header:]), left: maxUnpackedBytes}
+	objects := map[plumbing.Hash]packObject{}
 	for range count {
 		o, err := in.next()
 		if err != nil {
@@ -127,14 +127,14 @@ func readPack(pack []byte) (map[plumbing.Hash]packed, []plumbing.Hash, error) {
 		objects[plumbing.ComputeHash(o.kind, o.content)] = o
 	}
 	if in.rest.Len() > 0 {
-		return nil, nil, badPack("Bytes are left over at its end.")
+		return nil, nil, invalidPackError("Bytes are left over at its end.")
 	}
-	return objects, linkedFirst(objects), nil
+	return objects, dependencyOrder(objects), nil
 }
 
-// linkedFirst puts each object behind all that it leads to. A commit that is on the disk is taken to be whole, so a stop must not come between it and its
-// parent.
-func linkedFirst(objects map[plumbing.Hash]packed) []plumbing.Hash {
+// dependencyOrder puts each object after everything that it refers to. A commit on disk is assumed to be complete, so a crash must
+// never leave one without its parents or files.
+func dependencyOrder(objects map[plumbing.Hash]packObject) []plumbing.Hash {
 	order := make([]plumbing.Hash, 0, len(objects))
 	placed := make(map[plumbing.Hash]bool, len(objects))
 	var place func(hash plumbing.Hash)
@@ -149,14 +149,14 @@ func linkedFirst(objects map[plumbing.Hash]packed) []plumbing.Hash {
 		}
 		order = append(order, hash)
 	}
-	for _, hash := range inOrder(objects) {
+	for _, hash := range sortByTypeAndHash(objects) {
 		place(hash)
 	}
 	return order
 }
 
-// inOrder puts files before folders before commits, the same way on every device.
-func inOrder(objects map[plumbing.Hash]packed) []plumbing.Hash {
+// sortByTypeAndHash returns blobs, then trees, then commits, in the same order on every device.
+func sortByTypeAndHash(objects map[plumbing.Hash]packObject) []plumbing.Hash {
 	order := make([]plumbing.Hash, 0, len(objects))
 	for hash := range objects {
 		order = append(order, hash)
@@ -171,6 +171,6 @@ func inOrder(objects map[plumbing.Hash]packed) []plumbing.Hash {
 	return order
 }
 
-func badPack(why string) error {
+func invalidPackError(why string) error {
 	return fault.New(fault.Invalid, "config.Unpack", "The published configuration cannot be taken over. "+why)
 }

@@ -22,7 +22,7 @@ func TestPackCarriesAVersionToAnotherDevice(t *testing.T) {
 	ctx := context.Background()
 	from, toDir := open(t, t.TempDir()), t.TempDir()
 	to := open(t, toDir)
-	first, err := from.Init(ctx, starter(t), by("ana", 0))
+	first, err := from.Init(ctx, starter(t), commitInfo("ana", 0))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -60,7 +60,7 @@ func TestPackCarriesAVersionToAnotherDevice(t *testing.T) {
 func TestUnpackMendsWhatIsDamaged(t *testing.T) {
 	ctx, dir := context.Background(), t.TempDir()
 	r := open(t, dir)
-	first, err := r.Init(ctx, starter(t), by("ana", 0))
+	first, err := r.Init(ctx, starter(t), commitInfo("ana", 0))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -122,15 +122,15 @@ func packOf(objects ...rawObject) []byte {
 		z.Write([]byte(o.content))
 		z.Close()
 	}
-	return sealed(out.Bytes())
+	return withChecksum(out.Bytes())
 }
 
-func sealed(body []byte) []byte {
+func withChecksum(body []byte) []byte {
 	sum := sha1.Sum(body)
 	return append(body, sum[:]...)
 }
 
-func entry(mode, name string, o rawObject) string {
+func treeEntry(mode, name string, o rawObject) string {
 	raw, _ := hex.DecodeString(o.hash())
 	return mode + " " + name + "\x00" + string(raw)
 }
@@ -144,40 +144,40 @@ func hostilePacks() map[string][]byte {
 	blob := rawObject{3, "x"}
 	tree := func(entries ...string) rawObject { return rawObject{2, strings.Join(entries, "")} }
 	around := func(t rawObject) []byte { return packOf(blob, t, commitOf(t)) }
-	deep, bomb := tree(entry("100644", "a", blob)), tree(entry("100644", "a", blob))
+	deep, bomb := tree(treeEntry("100644", "a", blob)), tree(treeEntry("100644", "a", blob))
 	nested, bombs := []rawObject{blob, deep}, []rawObject{blob, bomb}
 	for range 12 {
-		deep = tree(entry("40000", "d", deep))
+		deep = tree(treeEntry("40000", "d", deep))
 		nested = append(nested, deep)
 	}
 	for range 6 {
-		bomb = tree(entry("40000", "a", bomb), entry("40000", "b", bomb), entry("40000", "c", bomb), entry("40000", "d", bomb), entry("40000", "e", bomb))
+		bomb = tree(treeEntry("40000", "a", bomb), treeEntry("40000", "b", bomb), treeEntry("40000", "c", bomb), treeEntry("40000", "d", bomb), treeEntry("40000", "e", bomb))
 		bombs = append(bombs, bomb)
 	}
-	good := around(tree(entry("100644", "a", blob)))
+	good := around(tree(treeEntry("100644", "a", blob)))
 	flipped := bytes.Clone(good)
 	flipped[20] ^= 1
 	return map[string][]byte{
 		"empty":              nil,
 		"text":               []byte(strings.Repeat("this is no pack ", 8)),
 		"wrong checksum":     flipped,
-		"cut":                sealed(good[:len(good)-30]),
-		"bytes left over":    sealed(append(bytes.Clone(good[:len(good)-20]), "more"...)),
-		"too many announced": sealed([]byte("PACK\x00\x00\x00\x02\xff\xff\xff\xff")),
-		"a link":             around(tree(entry("120000", "a", blob))),
-		"a submodule":        around(tree(entry("160000", "a", blob))),
-		"parent folder":      around(tree(entry("100644", "..", blob))),
-		"git's own folder":   around(tree(entry("40000", ".git", tree(entry("100644", "a", blob))))),
-		"a slash":            around(tree(entry("100644", "a/b", blob))),
-		"a device":           around(tree(entry("100644", "aux.md", blob))),
-		"differ in case":     around(tree(entry("100644", "A", blob), entry("100644", "a", blob))),
-		"twice":              around(tree(entry("100644", "a", blob), entry("100644", "a", blob))),
-		"out of order":       around(tree(entry("100644", "b", blob), entry("100644", "a", blob))),
-		"leads nowhere":      packOf(commitOf(tree(entry("100644", "a", blob)))),
-		"file as folder":     packOf(blob, tree(entry("40000", "a", blob))),
+		"cut":                withChecksum(good[:len(good)-30]),
+		"bytes left over":    withChecksum(append(bytes.Clone(good[:len(good)-20]), "more"...)),
+		"too many announced": withChecksum([]byte("PACK\x00\x00\x00\x02\xff\xff\xff\xff")),
+		"a link":             around(tree(treeEntry("120000", "a", blob))),
+		"a submodule":        around(tree(treeEntry("160000", "a", blob))),
+		"parent folder":      around(tree(treeEntry("100644", "..", blob))),
+		"git's own folder":   around(tree(treeEntry("40000", ".git", tree(treeEntry("100644", "a", blob))))),
+		"a slash":            around(tree(treeEntry("100644", "a/b", blob))),
+		"a device":           around(tree(treeEntry("100644", "aux.md", blob))),
+		"differ in case":     around(tree(treeEntry("100644", "A", blob), treeEntry("100644", "a", blob))),
+		"twice":              around(tree(treeEntry("100644", "a", blob), treeEntry("100644", "a", blob))),
+		"out of order":       around(tree(treeEntry("100644", "b", blob), treeEntry("100644", "a", blob))),
+		"leads nowhere":      packOf(commitOf(tree(treeEntry("100644", "a", blob)))),
+		"file as folder":     packOf(blob, tree(treeEntry("40000", "a", blob))),
 		"malformed folder":   packOf(tree("100644 a\x00short")),
 		"malformed version":  packOf(rawObject{1, "tree zzz\n\n"}),
-		"nobody's version":   packOf(blob, tree(entry("100644", "a", blob)), rawObject{1, "tree " + tree(entry("100644", "a", blob)).hash() + "\n\nx"}),
+		"nobody's version":   packOf(blob, tree(treeEntry("100644", "a", blob)), rawObject{1, "tree " + tree(treeEntry("100644", "a", blob)).hash() + "\n\nx"}),
 		"a tag":              packOf(rawObject{4, "object x"}),
 		"a delta":            packOf(rawObject{7, "01234567890123456789"}),
 		"a large file":       packOf(rawObject{3, strings.Repeat("\x00", 2<<20)}),
@@ -205,12 +205,12 @@ func FuzzUnpack(f *testing.F) {
 		}
 	}
 	blob := rawObject{3, "x"}
-	tree := rawObject{2, entry("100644", "a", blob)}
+	tree := rawObject{2, treeEntry("100644", "a", blob)}
 	f.Add(packOf(blob, tree, commitOf(tree)))
 	r := open(f, f.TempDir())
 	f.Fuzz(func(t *testing.T, pack []byte) {
 		if len(pack) > 20 {
-			pack = sealed(bytes.Clone(pack[:len(pack)-20]))
+			pack = withChecksum(bytes.Clone(pack[:len(pack)-20]))
 		}
 		if err := r.Unpack(context.Background(), pack); err != nil && !fault.Is(err, fault.Invalid) {
 			t.Fatal(err)

@@ -9,7 +9,7 @@ import (
 	"github.com/go-git/go-git/v5/plumbing"
 )
 
-// Whenever the program is killed while it takes in a publication, what is written by then leads to nothing that is missing.
+// If the program is killed while it unpacks, the objects written so far must not refer to missing ones.
 func TestAPackIsWrittenWithWhatItLeadsToFirst(t *testing.T) {
 	r, err := Open(t.Context(), t.TempDir(), slog.New(slog.DiscardHandler))
 	if err != nil {

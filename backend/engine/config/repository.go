@@ -22,16 +22,16 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// Branches that every repository has a use for.
+// The branches of every repository.
 const (
-	Main  = "main"  // what is published: a projection of the replicated branch table
-	Draft = "draft" // what people at this desktop are preparing
+	Main  = "main"  // the published configuration; it mirrors the replicated branch table
+	Draft = "draft" // the unpublished edits made on this device
 )
 
-// Hash names a commit: 40 hexadecimal digits. The empty Hash names none.
+// Hash identifies a commit by 40 hexadecimal digits. The empty Hash means no commit.
 type Hash string
 
-// ParseHash reads a commit's name.
+// ParseHash validates a commit hash. The error is an Invalid fault.
 func ParseHash(text string) (Hash, error) {
 	if !plumbing.IsHash(text) || len(text) != 40 {
 		return "", fault.Newf(fault.Invalid, "config.ParseHash", "%q is not the name of a version.", text)
@@ -49,7 +49,7 @@ type Repository struct {
 	mu  sync.Mutex // go-git's object access is not safe for concurrent use
 }
 
-// KeptEnding stands in place of ".git" in the name of the folder that has the copies of the branches.
+// BackupSuffix replaces ".git" in the name of the folder that holds the branch backups.
 const KeptEnding = ".kept"
 
 var errDamagedHead = errors.New("not the name of a commit")
@@ -57,7 +57,7 @@ var errDamagedHead = errors.New("not the name of a commit")
 // branchName is deliberately narrower than what git allows: names become files, also on Windows.
 var branchName = regexp.MustCompile(`^[a-z][a-z0-9-]{0,40}$`)
 
-// Open opens the repository in dir, making an empty one where there is none.
+// Open opens the repository in dir, creating an empty one if there is none.
 func Open(ctx context.Context, dir string, log *slog.Logger) (*Repository, error) {
 	const op = "config.Open"
 	if err := ctx.Err(); err != nil {
@@ -70,14 +70,15 @@ func Open(ctx context.Context, dir string, log *slog.Logger) (*Repository, error
 		{"HEAD", "ref: refs/", "ref: refs/heads/" + Main + "\n"},
 		{"config", "bare = true", "[core]\n\trepositoryformatversion = 0\n\tfilemode = false\n\tbare = true\n"},
 	} {
-		if err := provide(filepath.Join(dir, file.name), file.sign, file.content); err != nil {
+		if err := ensureFile(filepath.Join(dir, file.name), file.sign, file.content); err != nil {
 			return nil, err
 		}
 	}
 	return &Repository{dir: dir, log: log}, nil
 }
 
-// makeFolders makes the parts of a folder that are not there. What lies in the way is set aside: a repaired disk may have a file where a folder was.
+// makeFolders creates the missing subfolders of dir. If a file is in the way, as can happen after a disk repair, it sets dir aside and
+// starts again.
 func makeFolders(dir string, parts ...string) error {
 	for _, part := range parts {
 		err := os.MkdirAll(filepath.Join(dir, part), 0o755)
@@ -94,37 +95,38 @@ func makeFolders(dir string, parts ...string) error {
 	return nil
 }
 
-// provide writes one of the files without which native git takes the folder for no repository, unless it is there and has what no such file lacks.
-func provide(path, sign, content string) error {
+// ensureFile writes one of the files that native git needs to recognise a repository, unless the file exists and contains marker.
+func ensureFile(path, marker, content string) error {
 	now, err := os.ReadFile(path)
-	if err == nil && strings.Contains(string(now), sign) {
+	if err == nil && strings.Contains(string(now), marker) {
 		return nil
 	}
 	return diskfile.Replace(path, []byte(content), 0o644)
 }
 
-// Empty reports whether nothing was ever written to the repository. Where copies of its branches are left, it was lost.
+// Empty reports whether nothing was ever written to the repository. A repository that has no objects but has a backup was lost, and is
+// not empty.
 func (r *Repository) Empty() (bool, error) {
 	objects, err := os.ReadDir(filepath.Join(r.dir, "objects"))
 	if err != nil {
 		return false, fault.Wrap(err, fault.Unavailable, "config.Empty", "The folder of the configuration's objects could not be read. Check the rights on it.")
 	}
-	_, missing := os.Stat(r.keptFile(Main))
+	_, missing := os.Stat(r.backupFile(Main))
 	return len(objects) == 0 && missing != nil, nil
 }
 
-// Init commits the tree as the first version and points Main at it, unless Main exists already; it gives Main's commit. The same tree and
-// entry give the same commit everywhere.
-func (r *Repository) Init(ctx context.Context, tree Tree, entry Entry) (Hash, error) {
+// Init commits the tree as the root commit and points Main at it, unless Main already exists. It returns the commit of Main. The same
+// tree and info produce the same commit on every device.
+func (r *Repository) Init(ctx context.Context, tree Tree, info Entry) (Hash, error) {
 	head, err := r.Head(Main)
 	if err == nil || !fault.Is(err, fault.NotFound) {
 		return head, err
 	}
-	changes := make([]FileEdit, 0, len(tree))
+	edits := make([]FileEdit, 0, len(tree))
 	for _, path := range sortedKeys(tree) {
-		changes = append(changes, FileEdit{Path: path, Content: tree[path]})
+		edits = append(edits, FileEdit{Path: path, Content: tree[path]})
 	}
-	first, err := r.Commit(ctx, nil, changes, entry)
+	first, err := r.Commit(ctx, nil, edits, info)
 	if err != nil {
 		return "", err
 	}
@@ -136,7 +138,8 @@ func (r *Repository) storage() *filesystem.Storage {
 	return filesystem.NewStorage(osfs.New(r.dir, osfs.WithBoundOS()), cache.NewObjectLRU(4*cache.MiByte))
 }
 
-// Head gives the commit of a branch, or a NotFound fault. A damaged reference is a Corrupt fault; SetHead repairs it.
+// Head returns the commit of a branch. The error is a NotFound fault for a missing branch, and a Corrupt fault for a damaged reference,
+// which SetHead repairs.
 func (r *Repository) Head(branch string) (Hash, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -146,7 +149,7 @@ func (r *Repository) Head(branch string) (Hash, error) {
 func (r *Repository) head(branch string) (Hash, error) {
 	const op = "config.Head"
 	if !branchName.MatchString(branch) {
-		return "", badBranch(op, branch)
+		return "", invalidBranchError(op, branch)
 	}
 	content, err := os.ReadFile(filepath.Join(r.dir, "refs", "heads", branch))
 	if errors.Is(err, fs.ErrNotExist) {
@@ -160,7 +163,7 @@ func (r *Repository) head(branch string) (Hash, error) {
 	return hash, nil
 }
 
-// packedHead looks for a branch that native git has put into its list of packed references.
+// packedHead looks up a branch that native git has moved into packed-refs.
 func (r *Repository) packedHead(branch string) (Hash, error) {
 	const op = "config.Head"
 	ref, err := r.storage().Reference(plumbing.NewBranchReferenceName(branch))
@@ -168,19 +171,20 @@ func (r *Repository) packedHead(branch string) (Hash, error) {
 		return "", fault.Newf(fault.NotFound, op, "There is no branch %q.", branch)
 	}
 	if err != nil {
-		return "", damaged(err, op)
+		return "", wrapCorrupt(err, op)
 	}
 	return Hash(ref.Hash().String()), nil
 }
 
-// SetHead points a branch at a commit, whatever it pointed at before: atomically and durably. The commit must be here.
+// SetHead points a branch at a commit, atomically and durably, whatever it pointed at before. The commit must be in the repository.
 func (r *Repository) SetHead(branch string, commit Hash) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return r.setHead(branch, commit)
 }
 
-// MoveHead is SetHead for a branch that must still be at from, or not exist when from is empty; else it gives a Conflict fault.
+// MoveHead is like SetHead, but returns a Conflict fault unless the branch is still at from. An empty from means that it must not
+// exist.
 func (r *Repository) MoveHead(branch string, from, to Hash) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -197,7 +201,7 @@ func (r *Repository) MoveHead(branch string, from, to Hash) error {
 func (r *Repository) setHead(branch string, commit Hash) error {
 	const op = "config.SetHead"
 	if !branchName.MatchString(branch) {
-		return badBranch(op, branch)
+		return invalidBranchError(op, branch)
 	}
 	if _, err := readCommit(r.storage(), commit); err != nil {
 		return err
@@ -209,37 +213,38 @@ func (r *Repository) setHead(branch string, commit Hash) error {
 	return diskfile.Replace(filepath.Join(folder, branch), []byte(string(commit)+"\n"), 0o644)
 }
 
-// Keep writes what a branch has beyond the commits in have, which are kept elsewhere, into one file beside the repository, unless it is there: should an object
-// be damaged or the whole folder be gone, Kept has it.
+// BackUpBranch writes the objects of a branch to one file beside the repository, unless that backup is current. It leaves out the
+// commits in have, which are stored elsewhere. RestoreBranch recovers them if an object is damaged or the repository is lost.
 func (r *Repository) Keep(ctx context.Context, branch string, have []Hash) error {
 	head, err := r.Head(branch)
 	if err != nil {
 		return err
 	}
-	before, err := os.ReadFile(r.keptFile(branch))
-	if name, pack, _ := bytes.Cut(before, []byte("\n")); err == nil && Hash(name) == head && endsInItsHash(pack) {
+	before, err := os.ReadFile(r.backupFile(branch))
+	if name, pack, _ := bytes.Cut(before, []byte("\n")); err == nil && Hash(name) == head && hasValidChecksum(pack) {
 		return nil
 	}
 	pack, err := r.Pack(ctx, have, []Hash{head})
 	if err != nil {
 		return err
 	}
-	if err := makeFolders(r.keptFolder(), ""); err != nil {
+	if err := makeFolders(r.backupFolder(), ""); err != nil {
 		return fault.Wrap(err, diskfile.Code(err), "config.Keep", "The folder for copies of the configuration could not be made.")
 	}
-	if err := diskfile.Replace(r.keptFile(branch), append([]byte(string(head)+"\n"), pack...), 0o644); err != nil {
+	if err := diskfile.Replace(r.backupFile(branch), append([]byte(string(head)+"\n"), pack...), 0o644); err != nil {
 		return err
 	}
-	_ = os.Remove(r.keptWithin(branch)) // if it stays, nobody reads it any more
+	_ = os.Remove(r.legacyBackupFile(branch)) // harmless if it fails, since the new file takes precedence
 	return nil
 }
 
-// Kept brings back what Keep wrote and gives the commit that the branch stood at; NotFound when there is none.
+// RestoreBranch unpacks the backup of a branch and returns the commit that the branch pointed at. It does not move the branch. The
+// error is a NotFound fault if there is no backup.
 func (r *Repository) Kept(ctx context.Context, branch string) (Hash, error) {
 	const op = "config.Kept"
-	content, err := os.ReadFile(r.keptFile(branch))
+	content, err := os.ReadFile(r.backupFile(branch))
 	if errors.Is(err, fs.ErrNotExist) {
-		content, err = os.ReadFile(r.keptWithin(branch))
+		content, err = os.ReadFile(r.legacyBackupFile(branch))
 	}
 	if err != nil {
 		return "", fault.Wrap(err, diskfile.Code(err), op, "There is no copy of the branch "+branch+".")
@@ -252,13 +257,15 @@ func (r *Repository) Kept(ctx context.Context, branch string) (Hash, error) {
 	return head, r.Unpack(ctx, pack)
 }
 
-func (r *Repository) keptFolder() string { return strings.TrimSuffix(r.dir, ".git") + KeptEnding }
+func (r *Repository) backupFolder() string { return strings.TrimSuffix(r.dir, ".git") + KeptEnding }
 
-func (r *Repository) keptFile(branch string) string { return filepath.Join(r.keptFolder(), branch) }
+func (r *Repository) backupFile(branch string) string { return filepath.Join(r.backupFolder(), branch) }
 
-// keptWithin is where older programs put the copies.
-func (r *Repository) keptWithin(branch string) string { return filepath.Join(r.dir, "kept-"+branch) }
+// legacyBackupFile is where older releases stored the backup.
+func (r *Repository) legacyBackupFile(branch string) string {
+	return filepath.Join(r.dir, "kept-"+branch)
+}
 
-func badBranch(op, branch string) error {
+func invalidBranchError(op, branch string) error {
 	return fault.Newf(fault.Invalid, op, "%q cannot be the name of a branch.", branch)
 }

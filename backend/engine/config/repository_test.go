@@ -36,8 +36,8 @@ func open(t testing.TB, dir string) *config.Repository {
 	return r
 }
 
-// by gives the entry of a version made some minutes after a fixed time.
-func by(author string, minute int) config.Entry {
+// commitInfo returns the details of a commit made some minutes after a fixed time.
+func commitInfo(author string, minute int) config.Entry {
 	return config.Entry{
 		Author:  author,
 		Email:   author + "@example.org",
@@ -54,7 +54,7 @@ func commit(t testing.TB, r *config.Repository, parent config.Hash, minute int, 
 	if parent != "" {
 		parents = append(parents, parent)
 	}
-	hash, err := r.Commit(context.Background(), parents, changes, by("ana", minute))
+	hash, err := r.Commit(context.Background(), parents, changes, commitInfo("ana", minute))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -93,7 +93,7 @@ func wantFault(t testing.TB, err error, code fault.Code) {
 func TestNativeGitReadsTheFolder(t *testing.T) {
 	ctx, dir := context.Background(), t.TempDir()
 	r := open(t, dir)
-	first, err := r.Init(ctx, starter(t), by("ana", 0))
+	first, err := r.Init(ctx, starter(t), commitInfo("ana", 0))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -118,7 +118,7 @@ func TestNativeGitReadsTheFolder(t *testing.T) {
 func TestNativeGitHousekeepingIsHarmless(t *testing.T) {
 	ctx, dir := context.Background(), t.TempDir()
 	r := open(t, dir)
-	first, err := r.Init(ctx, starter(t), by("ana", 0))
+	first, err := r.Init(ctx, starter(t), commitInfo("ana", 0))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -148,7 +148,7 @@ func TestTheSameEntryGivesTheSameHash(t *testing.T) {
 		windows[path] = strings.ReplaceAll(content, "\n", "\r\n")
 	}
 	berlin := time.FixedZone("", 60*60)
-	entry := by("ana", 0)
+	entry := commitInfo("ana", 0)
 	first, err := one.Init(ctx, starter(t), entry)
 	if err != nil {
 		t.Fatal(err)
@@ -177,7 +177,7 @@ func TestCommitChangesNothingButWhatItSays(t *testing.T) {
 	if same := commit(t, r, second, 2, set("README.md", "one\n")); same != second {
 		t.Errorf("committing nothing made %s", same)
 	}
-	_, err := r.Commit(context.Background(), []config.Hash{"0123456789012345678901234567890123456789"}, nil, by("ana", 3))
+	_, err := r.Commit(context.Background(), []config.Hash{"0123456789012345678901234567890123456789"}, nil, commitInfo("ana", 3))
 	wantFault(t, err, fault.NotFound)
 }
 
@@ -208,19 +208,19 @@ func TestNamesThatNotEverySystemKeeps(t *testing.T) {
 		"", "/a", "a/", "../a", "a/../b", ".git/config", "a/.GIT/hooks", "git~1", "con", "runbooks/NUL.md", "com1.yaml", "a.", "a ", "a:b", "a\\b",
 		"a\x01b", "a\u202eb", "cafe\u0301.md", "\xff.md", "a/b/c/d/e/f/g/h/i.md", strings.Repeat("n", 200) + ".md",
 	} {
-		_, err := r.Commit(context.Background(), nil, []config.FileEdit{set(path, "x")}, by("ana", 0))
+		_, err := r.Commit(context.Background(), nil, []config.FileEdit{set(path, "x")}, commitInfo("ana", 0))
 		if !fault.Is(err, fault.Invalid) {
 			t.Errorf("%q: %v", path, err)
 		}
 	}
 	for _, pair := range [][2]string{{"Mail.md", "mail.md"}, {"a", "a/b"}, {"A/x", "a/y"}} {
-		_, err := r.Commit(context.Background(), nil, []config.FileEdit{set(pair[0], "x"), set(pair[1], "y")}, by("ana", 0))
+		_, err := r.Commit(context.Background(), nil, []config.FileEdit{set(pair[0], "x"), set(pair[1], "y")}, commitInfo("ana", 0))
 		if !fault.Is(err, fault.Invalid) {
 			t.Errorf("%q: %v", pair, err)
 		}
 	}
 	for _, content := range []string{"\xff\xfe", "a\x00b", strings.Repeat("x", 2<<20)} {
-		_, err := r.Commit(context.Background(), nil, []config.FileEdit{set("a.md", content)}, by("ana", 0))
+		_, err := r.Commit(context.Background(), nil, []config.FileEdit{set("a.md", content)}, commitInfo("ana", 0))
 		wantFault(t, err, fault.Invalid)
 	}
 }
@@ -262,7 +262,7 @@ func TestBranches(t *testing.T) {
 
 func TestManyMayWorkAtOnce(t *testing.T) {
 	ctx, r := context.Background(), open(t, t.TempDir())
-	head, err := r.Init(ctx, config.Tree{"README.md": "start\n"}, by("ana", 0))
+	head, err := r.Init(ctx, config.Tree{"README.md": "start\n"}, commitInfo("ana", 0))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -276,7 +276,7 @@ func TestManyMayWorkAtOnce(t *testing.T) {
 					t.Error(err)
 					return
 				}
-				after, err := r.Commit(ctx, []config.Hash{before}, []config.FileEdit{set(path, path)}, by("ana", i))
+				after, err := r.Commit(ctx, []config.Hash{before}, []config.FileEdit{set(path, path)}, commitInfo("ana", i))
 				if err != nil {
 					t.Error(err)
 					return
@@ -357,7 +357,7 @@ func TestHistory(t *testing.T) {
 
 func TestExport(t *testing.T) {
 	ctx, r := context.Background(), open(t, t.TempDir())
-	first, err := r.Init(ctx, starter(t), by("ana", 0))
+	first, err := r.Init(ctx, starter(t), commitInfo("ana", 0))
 	if err != nil {
 		t.Fatal(err)
 	}

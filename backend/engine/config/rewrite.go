@@ -14,17 +14,17 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// Value reads a file of YAML as what JSON can hold.
+// ParseYAML parses a YAML file into the types that encoding/json uses.
 func Value(text string) (any, error) {
 	var value any
 	if err := decode(quoteHours(text), &value); err != nil {
 		return nil, fault.Wrap(err, fault.Invalid, "config.Value", "The file cannot be read as YAML. Mend its text first.")
 	}
-	return plain(value), nil
+	return normalizeJSON(value), nil
 }
 
-// plain gives a value as JSON would give it back, so that two can be compared.
-func plain(value any) any {
+// normalizeJSON passes a value through JSON, so that two values can be compared. It returns nil if that fails.
+func normalizeJSON(value any) any {
 	raw, err := json.Marshal(value)
 	if err != nil {
 		return nil
@@ -36,11 +36,11 @@ func plain(value any) any {
 	return same
 }
 
-// Rewrite gives the text of a YAML file with another value in it. Lines whose meaning stays the same stay as they are, and so do comments; names that are new
-// stand in the order of the shape.
+// Rewrite changes the text of a YAML file so that it holds the given value. It preserves comments and the lines whose meaning is
+// unchanged, and adds new entries in the order of the shape.
 func Rewrite(text string, value map[string]any, shape Shape) (string, error) {
 	const op = "config.Rewrite"
-	value, _ = plain(value).(map[string]any)
+	value, _ = normalizeJSON(value).(map[string]any)
 	if strings.TrimSpace(text) == "" {
 		return strings.Join(renderMap(value, shape, ""), "\n") + "\n", nil
 	}
@@ -48,12 +48,12 @@ func Rewrite(text string, value map[string]any, shape Shape) (string, error) {
 	if err != nil || len(file.Docs) != 1 {
 		return "", fault.New(fault.Invalid, op, "The file cannot be read as YAML. Mend its text first.")
 	}
-	entries, isMap := entriesOf(file.Docs[0].Body)
+	entries, isMap := blockEntries(file.Docs[0].Body)
 	if !isMap {
 		return "", fault.New(fault.Invalid, op, "The file does not hold names and values. Mend its text first.")
 	}
 	w := rewriter{lines: strings.Split(strings.TrimRight(text, "\n"), "\n")}
-	written := strings.Join(w.mapping(entries, value, shape, 0, len(w.lines)), "\n") + "\n"
+	written := strings.Join(w.rewriteMapping(entries, value, shape, 0, len(w.lines)), "\n") + "\n"
 	if now, err := Value(written); err != nil || !reflect.DeepEqual(now, any(value)) {
 		return "", fault.New(fault.Invalid, op, "This file is written in a way that the form cannot change. Change its text instead.")
 	}
@@ -62,8 +62,8 @@ func Rewrite(text string, value map[string]any, shape Shape) (string, error) {
 
 type rewriter struct{ lines []string }
 
-// entriesOf gives the entries of a mapping that stands on lines of its own.
-func entriesOf(node ast.Node) ([]*ast.MappingValueNode, bool) {
+// blockEntries returns the entries of a mapping, and reports whether it is a mapping in block style.
+func blockEntries(node ast.Node) ([]*ast.MappingValueNode, bool) {
 	switch n := node.(type) {
 	case *ast.MappingNode:
 		return n.Values, !n.IsFlowStyle
@@ -75,9 +75,9 @@ func entriesOf(node ast.Node) ([]*ast.MappingValueNode, bool) {
 
 func lineOf(entry *ast.MappingValueNode) int { return entry.Key.GetToken().Position.Line - 1 }
 
-// firstLine gives the line on which an item of a list begins.
+// firstLine returns the line, counted from 0, on which a list item starts.
 func firstLine(item ast.Node) int {
-	if entries, isBlock := entriesOf(item); isBlock && len(entries) > 0 {
+	if entries, isBlock := blockEntries(item); isBlock && len(entries) > 0 {
 		return lineOf(entries[0])
 	}
 	if flow, isMap := item.(*ast.MappingNode); isMap && flow.Start != nil {
@@ -86,25 +86,25 @@ func firstLine(item ast.Node) int {
 	return item.GetToken().Position.Line - 1
 }
 
-// head gives where the comments and empty lines above a line begin, not before from.
-func (w *rewriter) head(line, from int) int {
+// leadingCommentStart returns the first of the comment and blank lines directly above a line, but no line before from.
+func (w *rewriter) leadingCommentStart(line, from int) int {
 	for line > from && (strings.TrimSpace(w.lines[line-1]) == "" || strings.HasPrefix(strings.TrimSpace(w.lines[line-1]), "#")) {
 		line--
 	}
 	return line
 }
 
-// mapping writes the entries between two lines so that they say what value says.
-func (w *rewriter) mapping(entries []*ast.MappingValueNode, value map[string]any, shape Shape, from, to int) []string {
+// rewriteMapping returns the lines between from and to, changed so that the mapping holds value.
+func (w *rewriter) rewriteMapping(entries []*ast.MappingValueNode, value map[string]any, shape Shape, from, to int) []string {
 	var out []string
 	indent, known := "", map[string]bool{}
 	for i, entry := range entries {
 		name, line := entry.Key.String(), lineOf(entry)
 		end := to
 		if i+1 < len(entries) {
-			end = w.head(lineOf(entries[i+1]), line+1)
+			end = w.leadingCommentStart(lineOf(entries[i+1]), line+1)
 		}
-		above := w.head(line, from)
+		above := w.leadingCommentStart(line, from)
 		if i == 0 {
 			indent = w.lines[line][:len(w.lines[line])-len(strings.TrimLeft(w.lines[line], " -"))]
 			indent = strings.ReplaceAll(indent, "-", " ")
@@ -117,7 +117,7 @@ func (w *rewriter) mapping(entries []*ast.MappingValueNode, value map[string]any
 		}
 		out = append(out, w.lines[above:line]...)
 		field, _ := shape.field(name)
-		out = append(out, w.entry(entry, wanted, field, indent, line, end)...)
+		out = append(out, w.rewriteEntry(entry, wanted, field, indent, line, end)...)
 	}
 	var fresh []string
 	for _, name := range namesInOrder(value, shape) {
@@ -129,20 +129,20 @@ func (w *rewriter) mapping(entries []*ast.MappingValueNode, value map[string]any
 	return append(out, fresh...)
 }
 
-// entry writes one entry of a mapping, whose lines are from line to end.
-func (w *rewriter) entry(entry *ast.MappingValueNode, wanted any, shape Shape, indent string, line, end int) []string {
+// rewriteEntry returns the lines of one mapping entry, from line to end, changed so that it holds wanted.
+func (w *rewriter) rewriteEntry(entry *ast.MappingValueNode, wanted any, shape Shape, indent string, line, end int) []string {
 	var old any
-	if decode(entry.Value.String(), &old) == nil && reflect.DeepEqual(plain(old), wanted) {
+	if decode(entry.Value.String(), &old) == nil && reflect.DeepEqual(normalizeJSON(old), wanted) {
 		return w.lines[line:end]
 	}
-	if entries, isBlock := entriesOf(entry.Value); isBlock {
+	if entries, isBlock := blockEntries(entry.Value); isBlock {
 		if inner, isMap := wanted.(map[string]any); isMap && len(inner) > 0 {
-			return append([]string{w.lines[line]}, w.mapping(entries, inner, shape, line+1, end)...)
+			return append([]string{w.lines[line]}, w.rewriteMapping(entries, inner, shape, line+1, end)...)
 		}
 	}
 	if list, isList := entry.Value.(*ast.SequenceNode); isList && !list.IsFlowStyle {
 		if items, still := wanted.([]any); still && len(items) > 0 {
-			return append([]string{w.lines[line]}, w.sequence(list, items, shape, indent, line+1, end)...)
+			return append([]string{w.lines[line]}, w.rewriteSequence(list, items, shape, indent, line+1, end)...)
 		}
 	}
 	rendered := renderEntry(entry.Key.String(), wanted, shape, indent)
@@ -161,16 +161,17 @@ func (w *rewriter) entry(entry *ast.MappingValueNode, wanted any, shape Shape, i
 
 var trailingComment = regexp.MustCompile(` +#[^"']*$`)
 
-// identities are the names that tell one item of a list from another, where somebody changes the rest of it.
-var identities = []string{"date", "priority", "key", "team", "from", "clock"}
+// identityKeys are the entries that identify a list item when its other entries change.
+var identityKeys = []string{"date", "priority", "key", "team", "from", "clock"}
 
-func sameItem(a, b any) bool {
+// isSameItem reports whether two list items agree in the first of the identityKeys that a has.
+func isSameItem(a, b any) bool {
 	one, isMap := a.(map[string]any)
 	other, both := b.(map[string]any)
 	if !isMap || !both {
 		return false
 	}
-	for _, name := range identities {
+	for _, name := range identityKeys {
 		if value, has := one[name]; has {
 			return reflect.DeepEqual(value, other[name])
 		}
@@ -178,8 +179,8 @@ func sameItem(a, b any) bool {
 	return false
 }
 
-// sequence writes the items of a list between two lines.
-func (w *rewriter) sequence(list *ast.SequenceNode, items []any, shape Shape, indent string, from, to int) []string {
+// rewriteSequence returns the lines between from and to, changed so that the list holds items.
+func (w *rewriter) rewriteSequence(list *ast.SequenceNode, items []any, shape Shape, indent string, from, to int) []string {
 	type item struct {
 		node             ast.Node
 		value            any
@@ -193,7 +194,7 @@ func (w *rewriter) sequence(list *ast.SequenceNode, items []any, shape Shape, in
 			value = nil
 		}
 		line := firstLine(node)
-		old[i] = item{node: node, value: plain(value), above: w.head(line, from), line: line, end: to}
+		old[i] = item{node: node, value: normalizeJSON(value), above: w.leadingCommentStart(line, from), line: line, end: to}
 		if i > 0 {
 			old[i-1].end = old[i].above
 		}
@@ -226,12 +227,12 @@ func (w *rewriter) sequence(list *ast.SequenceNode, items []any, shape Shape, in
 			out = append(out, w.lines[found[i].above:found[i].end]...)
 			continue
 		}
-		changed := find(func(value any) bool { return sameItem(value, wanted) })
+		changed := find(func(value any) bool { return isSameItem(value, wanted) })
 		inner, isMap := wanted.(map[string]any)
 		if changed != nil {
 			out = append(out, w.lines[changed.above:changed.line]...)
-			if entries, isBlock := entriesOf(changed.node); isBlock && isMap {
-				out = append(out, w.mapping(entries, inner, element, changed.line, changed.end)...)
+			if entries, isBlock := blockEntries(changed.node); isBlock && isMap {
+				out = append(out, w.rewriteMapping(entries, inner, element, changed.line, changed.end)...)
 				continue
 			}
 		}
@@ -240,7 +241,7 @@ func (w *rewriter) sequence(list *ast.SequenceNode, items []any, shape Shape, in
 	return out
 }
 
-// namesInOrder gives a mapping's names in the order of the shape, others behind.
+// namesInOrder returns the names of a mapping in the order of the shape, followed by any others.
 func namesInOrder(value map[string]any, shape Shape) []string {
 	place := func(name string) int {
 		if at := slices.Index(shape.names(), name); at >= 0 {
@@ -283,15 +284,15 @@ func renderEntry(name string, value any, shape Shape, indent string) []string {
 		}
 		return out
 	case string:
-		if lines := renderLines(key, v, indent); lines != nil {
+		if lines := renderBlockScalar(key, v, indent); lines != nil {
 			return lines
 		}
 	}
 	return []string{key + " " + renderInline(value, shape, 0)}
 }
 
-// renderLines writes a text of several lines as people write it; nil for one that has to stand between quotation marks.
-func renderLines(key, text, indent string) []string {
+// renderBlockScalar renders a multi-line text as a literal block. It returns nil for a single line, and for text that has to be quoted.
+func renderBlockScalar(key, text, indent string) []string {
 	body, ends := strings.CutSuffix(text, "\n")
 	if !strings.Contains(body, "\n") {
 		return nil
@@ -329,7 +330,7 @@ func renderItem(value any, shape Shape, lead string, flow bool) []string {
 	return lines
 }
 
-// renderInline writes a value on one line; depth is how many brackets are open.
+// renderInline renders a value in flow style. depth is the number of open brackets.
 func renderInline(value any, shape Shape, depth int) string {
 	var parts []string
 	switch v := value.(type) {
@@ -345,7 +346,7 @@ func renderInline(value any, shape Shape, depth int) string {
 		}
 		return "[" + strings.Join(parts, ", ") + "]"
 	case string:
-		if depth > 1 && strings.Contains(v, ":") { // the parser of released programs takes hours there for a mapping
+		if depth > 1 && strings.Contains(v, ":") { // the parser of released versions would take hours here for a mapping
 			return strconv.Quote(v)
 		}
 		return renderText(v, depth > 0)
@@ -358,17 +359,17 @@ func renderInline(value any, shape Shape, depth int) string {
 }
 
 var (
-	hoursAlone = regexp.MustCompile(`^\d\d:\d\d-\d\d:\d\d$`)
-	plainText  = regexp.MustCompile(`^[\p{L}\p{N}][\p{L}\p{N} .,/%_'’()&+-]*$`)
-	otherTypes = regexp.MustCompile(`(?i)^(true|false|yes|no|on|off|null|y|n|[0-9.]+(e[0-9]+)?|0x[0-9a-f]+|0o[0-7]+|\.?inf|\.?nan)$`)
+	timeRange       = regexp.MustCompile(`^\d\d:\d\d-\d\d:\d\d$`)
+	plainText       = regexp.MustCompile(`^[\p{L}\p{N}][\p{L}\p{N} .,/%_'’()&+-]*$`)
+	nonStringScalar = regexp.MustCompile(`(?i)^(true|false|yes|no|on|off|null|y|n|[0-9.]+(e[0-9]+)?|0x[0-9a-f]+|0o[0-7]+|\.?inf|\.?nan)$`)
 )
 
-// renderText writes a text without quotation marks where YAML reads it as one all the same.
-func renderText(text string, within bool) string {
-	if hoursAlone.MatchString(text) {
+// renderText renders a string, quoting it unless YAML reads it unchanged. inFlow says that it is inside brackets.
+func renderText(text string, inFlow bool) string {
+	if timeRange.MatchString(text) {
 		return text
 	}
-	if !plainText.MatchString(text) || otherTypes.MatchString(text) || strings.HasSuffix(text, " ") || within && strings.Contains(text, ",") {
+	if !plainText.MatchString(text) || nonStringScalar.MatchString(text) || strings.HasSuffix(text, " ") || inFlow && strings.Contains(text, ",") {
 		raw, err := json.Marshal(text)
 		if err != nil {
 			return strconv.Quote(text)

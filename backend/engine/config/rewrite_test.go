@@ -119,7 +119,7 @@ func TestWhateverAFormSaysIsReadBack(t *testing.T) {
 		for _, before := range []string{"", commented} {
 			written, err := config.Rewrite(before, value, schema.Shape)
 			if err != nil {
-				continue // it says so, and writes nothing
+				continue // Rewrite may refuse, and then writes nothing
 			}
 			if got, err := config.Value(written); err != nil || !reflect.DeepEqual(got, any(value)) {
 				t.Fatalf("%v became %v: %v\n%s", value, got, err, written)

@@ -60,5 +60,5 @@ func (l *Loader) Configuration() *Configuration { return l.config }
 
 // AddFileProblem reports a problem with a file as a whole.
 func (l *Loader) AddFileProblem(file, what string) {
-	l.problems = append(l.problems, ofFile(file, what))
+	l.problems = append(l.problems, fileProblem(file, what))
 }

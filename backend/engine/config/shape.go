@@ -1,20 +1,20 @@
 package config
 
-// ShapeType says what may stand in a place of a file.
+// ShapeType is the type of a value in a configuration file.
 type ShapeType string
 
-// The types.
+// The shape types.
 const (
 	ShapeObject  ShapeType = "object"
 	ShapeList    ShapeType = "list"
-	ShapeMap     ShapeType = "map" // names of one's own choice, each with an Item
+	ShapeMap     ShapeType = "map" // arbitrary names, each with an Item
 	ShapeText    ShapeType = "text"
 	ShapeInteger ShapeType = "integer"
 	ShapeFlag    ShapeType = "flag"   // true or false
 	ShapeChoice  ShapeType = "choice" // one of Choices
 )
 
-// Shape describes what may stand in a place of a file, for the check and for the editor.
+// Shape describes a value in a configuration file, for validation and for the editor. Means is its description for users.
 type Shape struct {
 	Type    ShapeType `json:"type"`
 	Means   string    `json:"means,omitempty"`
@@ -30,21 +30,37 @@ type Field struct {
 	Shape    Shape  `json:"shape"`
 }
 
+// Object returns the shape of a mapping with a fixed set of fields.
 func Object(means string, fields ...Field) Shape {
 	return Shape{Type: ShapeObject, Means: means, Fields: fields}
 }
+
+// List returns the shape of a list of items.
 func List(means string, item Shape) Shape { return Shape{Type: ShapeList, Means: means, Item: &item} }
+
+// MapOf returns the shape of a mapping from arbitrary names to items.
 func MapOf(means string, item Shape) Shape {
 	return Shape{Type: ShapeMap, Means: means, Item: &item}
 }
-func Text(means string) Shape    { return Shape{Type: ShapeText, Means: means} }
+
+// Text returns the shape of a string.
+func Text(means string) Shape { return Shape{Type: ShapeText, Means: means} }
+
+// Integer returns the shape of a whole number.
 func Integer(means string) Shape { return Shape{Type: ShapeInteger, Means: means} }
-func Flag(means string) Shape    { return Shape{Type: ShapeFlag, Means: means} }
+
+// Flag returns the shape of a boolean.
+func Flag(means string) Shape { return Shape{Type: ShapeFlag, Means: means} }
+
+// OneOf returns the shape of a string that must be one of the choices.
 func OneOf(means string, choices ...string) Shape {
 	return Shape{Type: ShapeChoice, Means: means, Choices: choices}
 }
 
+// Required returns a field that an object must have.
 func Required(name string, shape Shape) Field { return Field{name, true, shape} }
+
+// Optional returns a field that an object may leave out.
 func Optional(name string, shape Shape) Field { return Field{name, false, shape} }
 
 func (s *Shape) field(name string) (Shape, bool) {
@@ -64,14 +80,14 @@ func (s *Shape) names() []string {
 	return names
 }
 
-// namesThings reports whether something in a place has a key that others refer to.
-func (s *Shape) namesThings() bool {
+// definesKeys reports whether the value, or its items, have a key that other entries may refer to.
+func (s *Shape) definesKeys() bool {
 	_, named := s.field("key")
-	return named || s.Item != nil && s.Item.namesThings()
+	return named || s.Item != nil && s.Item.definesKeys()
 }
 
-// nothing is what a place is read as that holds nothing which fits, where something has to stand: an entry of a list keeps its number.
-func (s *Shape) nothing() any {
+// zeroValue returns the placeholder for an invalid list item, so that the following items keep their indexes.
+func (s *Shape) zeroValue() any {
 	switch s.Type {
 	case ShapeObject, ShapeMap:
 		return map[string]any{}

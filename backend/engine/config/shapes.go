@@ -12,12 +12,12 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// FileShape says which files there are and what each may hold.
+// FileShape describes one file, or a folder of files, and what each may contain.
 type FileShape struct {
 	Pattern  string `json:"pattern"` // "calendars/*.yaml"
 	Means    string `json:"means"`
 	Required bool   `json:"required"`
-	Shape    Shape  `json:"shape"` // of a Markdown file: of its head
+	Shape    Shape  `json:"shape"` // for a Markdown file, the shape of its front matter
 	// Order is the position in the list of all files, lowest first. Files that leave it at zero come last.
 	Order int `json:"-"`
 }
@@ -34,15 +34,15 @@ const (
 	filesMapping   = "mappings/*.yaml"
 	filesRunbook   = "runbooks/*.md"
 	fileReadme     = "README.md"
-	// fileUsual lies in a folder of its own: programs from before it refuse files and entries that they do not know, but pass over such folders.
-	fileUsual = "defaults/tickets.yaml"
-	// filesLifecycle lie in such a folder for the same reason.
-	folderLifecycles   = "workflows"
-	filesLifecycle     = "workflows/kinds/*.yaml"
+	// fileTicketDefaults is in a folder of its own, because older releases reject unknown files and entries but ignore unknown folders.
+	fileTicketDefaults = "defaults/tickets.yaml"
+	// filesLaterWorkflow are in such a folder for the same reason.
+	folderWorkflows    = "workflows"
+	filesLaterWorkflow = "workflows/kinds/*.yaml"
 	filesLaterTemplate = "templates/kinds/*.yaml"
 	filesFields        = "fields/*.yaml"
 	filesRights        = "rights/*.yaml"
-	filesManner        = "levels/*.yaml"
+	filesSLAOptions    = "levels/*.yaml"
 	filesReply         = "replies/*.yaml"
 	filesForm          = "forms/*.yaml"
 	filesApprovals     = "approvals/*.yaml"
@@ -73,9 +73,9 @@ func (s *Schema) cachedFiles() []FileShape {
 // engineFiles describes the files that belong to no area.
 func (s *Schema) engineFiles() []FileShape {
 	return []FileShape{
-		{filesLifecycle, "The life cycle of another kind of record, in place of the built-in one. The name of the file is the kind's.", false, WorkflowShape(), 30},
+		{filesLaterWorkflow, "The life cycle of another kind of record, in place of the built-in one. The name of the file is the kind's.", false, WorkflowShape(), 30},
 		{filePriorities, "The scales of impact, urgency and priority, and the matrix between them.", true, prioritiesShape(), 40},
-		{fileUsual, "What new tickets have where nobody says otherwise.", false, usualShape(), 50},
+		{fileTicketDefaults, "What new tickets have where nobody says otherwise.", false, ticketDefaultsShape(), 50},
 		{fileCategories, "The categories of tickets.", true, categoriesShape(), 60},
 		{fileChoices, "What people can choose in other fields.", true, choicesShape(), 70},
 		{fileRoles, "The roles and what each may do.", true, rolesShape(), 80},
@@ -83,7 +83,7 @@ func (s *Schema) engineFiles() []FileShape {
 		{filesFields, "Fields of one's own for any kind of record.", false, s.fieldsShape(), 100},
 		{filesCalendar, "When a team works. The name of the file is the calendar's key.", false, calendarShape(), 120},
 		{filesSLA, "A service level: what is promised. The name of the file is its key.", false, s.slaShape(), 130},
-		{filesManner, "What the service level of the same name says beyond its promises.", false, mannerShape(), 140},
+		{filesSLAOptions, "What the service level of the same name says beyond its promises.", false, slaOptionsShape(), 140},
 		{filesTemplate, "A ticket filled in advance.", false, templateShape(s.ticketKinds()...), 150},
 		{filesLaterTemplate, "A record of any kind filled in advance, with its tasks.", false, templateShape(append(s.laterKinds(), s.ticketKinds()...)...), 160},
 		{filesReply, "A text that people send often, with what it changes. They find it by / where they write.", false, replyShape(), 170},
@@ -123,6 +123,7 @@ func (s *Schema) shapeOf(file string) Shape {
 	return described.Shape
 }
 
+// WorkflowShape describes a workflow file.
 func WorkflowShape() Shape {
 	phases := make([]string, 0, len(workflow.Phases()))
 	for _, p := range workflow.Phases() {
@@ -168,7 +169,7 @@ func prioritiesShape() Shape {
 	)
 }
 
-func usualShape() Shape {
+func ticketDefaultsShape() Shape {
 	return Object("",
 		Optional("impact", Text("an impact's key; left out: the least serious one")),
 		Optional("urgency", Text("an urgency's key; left out: the one in the middle")),

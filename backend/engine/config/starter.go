@@ -8,28 +8,28 @@ import (
 	"holdfast/backend/engine/record/textmerge"
 )
 
-// starterFiles are what a new site begins with, in English, and the same files in German where people read them.
+// starterFiles holds the starter configuration in English, and German versions of the files that contain display texts.
 //
 //go:embed starter starter-de
 var starterFiles embed.FS
 
-// Starter gives the configuration that every new site begins with.
+// Starter returns the configuration that every new site starts with.
 func Starter() (Tree, error) {
 	tree := Tree{}
-	return tree, tree.add("starter")
+	return tree, tree.addEmbedded("starter")
 }
 
-// GermanStarter gives the same configuration with German texts. Keys and rules are those of Starter.
+// GermanStarter returns the starter configuration with German texts. Its keys and rules are those of Starter.
 func GermanStarter() (Tree, error) {
 	tree, err := Starter()
 	if err != nil {
 		return nil, err
 	}
-	return tree, tree.add("starter-de")
+	return tree, tree.addEmbedded("starter-de")
 }
 
-// add puts the files of a folder into the tree, in the place of those that it has.
-func (t Tree) add(folder string) error {
+// addEmbedded adds the files of an embedded folder to the tree, replacing those with the same path.
+func (t Tree) addEmbedded(folder string) error {
 	return fs.WalkDir(starterFiles, folder, func(path string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {
 			return err

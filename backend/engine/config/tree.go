@@ -17,14 +17,15 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// blobs is one version of the files by path, each named by its object.
+// blobs maps the path of each file in one version to the hash of its content.
 type blobs map[string]plumbing.Hash
 
-func plumbingHeader(kind plumbing.ObjectType, size int) []byte {
+// objectHeader returns the header of a loose git object.
+func objectHeader(kind plumbing.ObjectType, size int) []byte {
 	return []byte(kind.String() + " " + strconv.Itoa(size) + "\x00")
 }
 
-// ReadTree gives all files of a commit.
+// ReadTree returns all files of a commit.
 func (r *Repository) ReadTree(ctx context.Context, commit Hash) (Tree, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -51,13 +52,13 @@ func readTree(ctx context.Context, s *filesystem.Storage, commit Hash) (Tree, er
 func readText(s *filesystem.Storage, hash plumbing.Hash) (string, error) {
 	o, err := s.EncodedObject(plumbing.BlobObject, hash)
 	if err != nil {
-		return "", damaged(err, "config.readText")
+		return "", wrapCorrupt(err, "config.readText")
 	}
-	content, err := contentOf(o)
-	return string(content), damaged(err, "config.readText")
+	content, err := readObjectContent(o)
+	return string(content), wrapCorrupt(err, "config.readText")
 }
 
-// readBlobs gives the files of a commit without their content; none for the empty hash.
+// readBlobs returns the paths and hashes of a commit's files. It returns none for the empty hash.
 func readBlobs(s *filesystem.Storage, commit Hash) (blobs, error) {
 	const op = "config.readBlobs"
 	files := blobs{}
@@ -70,7 +71,7 @@ func readBlobs(s *filesystem.Storage, commit Hash) (blobs, error) {
 	}
 	root, err := object.GetTree(s, c.TreeHash)
 	if err != nil {
-		return nil, damaged(err, op)
+		return nil, wrapCorrupt(err, op)
 	}
 	walker := object.NewTreeWalker(root, true, nil)
 	defer walker.Close()
@@ -80,9 +81,9 @@ func readBlobs(s *filesystem.Storage, commit Hash) (blobs, error) {
 			return files, nil
 		}
 		if err != nil {
-			return nil, damaged(err, op)
+			return nil, wrapCorrupt(err, op)
 		}
-		if len(files) > filesMax || strings.Count(path, "/") >= folderDepthMax {
+		if len(files) > maxFiles || strings.Count(path, "/") >= maxFolderDepth {
 			return nil, fault.Newf(fault.Invalid, op, "The version %s has too many files or folders.", commit)
 		}
 		switch {
@@ -95,7 +96,7 @@ func readBlobs(s *filesystem.Storage, commit Hash) (blobs, error) {
 	}
 }
 
-// writeTree stores the folders of a version and gives its root.
+// writeTree stores the git trees for a set of files and returns the hash of the root.
 func (r *Repository) writeTree(s *filesystem.Storage, files blobs) (plumbing.Hash, error) {
 	type folder struct {
 		files   blobs
@@ -133,7 +134,7 @@ func (r *Repository) writeTree(s *filesystem.Storage, files blobs) (plumbing.Has
 	return r.writeObject(s, plumbing.TreeObject, content)
 }
 
-// sortName gives what git orders entries of a folder by: folders as if their names ended with a slash.
+// sortName returns the key by which git sorts tree entries, which treats a folder's name as ending in a slash.
 func sortName(e object.TreeEntry) string {
 	if e.Mode == filemode.Dir {
 		return e.Name + "/"

@@ -12,24 +12,25 @@ import (
 
 // Request asks for one page of a list.
 type Request struct {
-	// Filters keep the rows that have at least one of the keys in each facet named.
+	// Filters keeps the rows that have at least one of the listed keys in every named facet.
 	Filters map[string][]string
-	// Ranges keep the rows whose date lies in at least one of the ranges, for each date named.
+	// Ranges keeps the rows whose date lies in at least one of the listed ranges, for every named date.
 	Ranges map[string][]Range
-	// GroupBy names a facet with one key for each row: rows with the same one stand together, in the order of Groups, the keys that are wanted.
+	// GroupBy names a facet that has one key per row. Rows are grouped by it, and Groups lists the wanted keys in display order.
 	GroupBy string
 	Groups  []string
-	// Only, when not nil, keeps the rows with these ids (what a search found).
+	// Only, if not nil, keeps the rows with these ids, such as the hits of a search.
 	Only       []record.ID
 	Order      string
 	Descending bool
 	Offset     int
-	// Around, where the list has this record, puts it in the middle of the page; Offset does not count then.
+	// Around centres the page on this record if the list contains it. Offset is then ignored.
 	Around record.ID
-	Limit  int // rows of the page; 1 to limit.PageRowsMax
+	Limit  int // rows per page, from 1 to limit.PageRowsMax
 }
 
-// Count is how many rows have a key. A facet's own filter does not narrow its counts, so that its other keys stay to be chosen.
+// Count is the number of rows with a facet key. A facet's own filter does not narrow its counts, so that its other keys can still be
+// chosen.
 type Count struct {
 	Key   string
 	Count int
@@ -39,22 +40,22 @@ type Count struct {
 type Page struct {
 	Rows     []Row
 	Total    int
-	Offset   int // rows of the list before these
+	Offset   int // the number of rows before this page
 	Facets   map[string][]Count
-	Groups   []Group // of a grouped list: those that are not empty, without their rows
+	Groups   []Group // the non-empty groups of a grouped list, without their rows
 	Revision uint64
 }
 
-// List answers a request.
+// List returns the requested page, or an Invalid fault if the request names a filter or order that the table does not have.
 func (t *Table) List(q Request) (*Page, error) {
-	by, err := t.check("query.List", &q)
+	by, err := t.validateRequest("query.List", &q)
 	if err != nil {
 		return nil, err
 	}
-	t.lockFresh(t.used(by, &q)...)
+	t.readLockSorted(t.ordersNeeded(by, &q)...)
 	defer t.mu.RUnlock()
-	base := t.narrowed(t.base(q.Only), q.Ranges)
-	filters := t.filters(q.Filters)
+	base := t.filterByRanges(t.baseRows(q.Only), q.Ranges)
+	filters := t.filterBitmaps(q.Filters)
 	matching := intersect(base, filters, -1)
 	order := &t.orders[by]
 	if at, known := t.index[q.Around]; known && matching.Contains(at) {
@@ -62,23 +63,23 @@ func (t *Table) List(q Request) (*Page, error) {
 		if q.GroupBy == "" {
 			place = order.rank(at, matching, q.Descending)
 		} else {
-			place = t.placeIn(order, at, matching, q)
+			place = t.groupedRank(order, at, matching, q)
 		}
 		q.Offset = max(0, place-q.Limit/2)
 	}
-	page := &Page{Offset: q.Offset, Total: int(matching.GetCardinality()), Facets: t.counts(base, matching, filters, q.Filters), Revision: t.revision}
+	page := &Page{Offset: q.Offset, Total: int(matching.GetCardinality()), Facets: t.facetCounts(base, matching, filters, q.Filters), Revision: t.revision}
 	if q.GroupBy == "" {
-		page.Rows = t.page(order, matching, q)
+		page.Rows = t.pageRows(order, matching, q)
 	} else {
-		page.Rows, page.Groups = t.grouped(order, matching, q)
+		page.Rows, page.Groups = t.groupedPage(order, matching, q)
 	}
 	return page, nil
 }
 
-// lockFresh takes the read lock at a moment when none of the orders is stale.
-func (t *Table) lockFresh(orders ...int) {
-	t.recount(orders)
-	stale := func() bool { return slices.ContainsFunc(orders, func(i int) bool { return t.orders[i].stale() }) }
+// readLockSorted brings the given orders up to date and returns with the read lock held.
+func (t *Table) readLockSorted(orders ...int) {
+	t.invalidateLinkCountOrders(orders)
+	stale := func() bool { return slices.ContainsFunc(orders, func(i int) bool { return t.orders[i].isStale() }) }
 	for {
 		t.mu.RLock()
 		if !stale() {
@@ -87,15 +88,16 @@ func (t *Table) lockFresh(orders ...int) {
 		t.mu.RUnlock()
 		t.mu.Lock()
 		for _, i := range orders {
-			if t.orders[i].stale() {
-				t.orders[i].freshen(t.live)
+			if t.orders[i].isStale() {
+				t.orders[i].refresh(t.live)
 			}
 		}
 		t.mu.Unlock()
 	}
 }
 
-func (t *Table) base(only []record.ID) *roaring.Bitmap {
+// baseRows returns the rows of the given records, or all rows if only is nil.
+func (t *Table) baseRows(only []record.ID) *roaring.Bitmap {
 	if only == nil {
 		return t.live
 	}
@@ -108,14 +110,14 @@ func (t *Table) base(only []record.ID) *roaring.Bitmap {
 	return base
 }
 
-// filters gives for each facet the rows that its filter keeps, or nil where there is no filter.
-func (t *Table) filters(wanted map[string][]string) []*roaring.Bitmap {
+// filterBitmaps returns, for each facet, the rows that pass its filter, or nil if it has no filter.
+func (t *Table) filterBitmaps(wanted map[string][]string) []*roaring.Bitmap {
 	filters := make([]*roaring.Bitmap, len(t.facets))
 	for name, keys := range wanted {
 		if len(keys) == 0 {
 			continue
 		}
-		i := t.facet(name)
+		i := t.facetIndex(name)
 		kept := make([]*roaring.Bitmap, 0, len(keys))
 		for _, key := range keys {
 			kept = append(kept, t.rowsWith(i, key))
@@ -125,7 +127,7 @@ func (t *Table) filters(wanted map[string][]string) []*roaring.Bitmap {
 	return filters
 }
 
-// rowsWith gives the rows that have a key in a facet. Nobody may change them.
+// rowsWith returns the rows that have a key in a facet. Callers must not modify the bitmap.
 func (t *Table) rowsWith(facet int, key string) *roaring.Bitmap {
 	if code, known := t.facets[facet].codes[key]; known {
 		return t.facets[facet].bitmaps[code]
@@ -136,11 +138,11 @@ func (t *Table) rowsWith(facet int, key string) *roaring.Bitmap {
 	return roaring.New()
 }
 
-// Having gives the records that have at least one of the keys in each facet named, in no order.
+// Matching returns the records that have at least one of the listed keys in every named facet, in no particular order.
 func (t *Table) Having(wanted map[string][]string) []record.ID {
 	t.mu.RLock()
 	defer t.mu.RUnlock()
-	matching := intersect(t.live, t.filters(wanted), -1)
+	matching := intersect(t.live, t.filterBitmaps(wanted), -1)
 	ids := make([]record.ID, 0, matching.GetCardinality())
 	for rows := matching.Iterator(); rows.HasNext(); {
 		ids = append(ids, t.rows.at(rows.Next()).id())
@@ -148,20 +150,20 @@ func (t *Table) Having(wanted map[string][]string) []record.ID {
 	return ids
 }
 
-// Called gives the records that people call by a title, whatever the case of its letters.
+// FindByTitle returns the records with the given title, ignoring case.
 func (t *Table) Called(title string) []record.ID {
 	t.mu.RLock()
 	defer t.mu.RUnlock()
 	var ids []record.ID
 	for rows := t.live.Iterator(); rows.HasNext(); {
-		if row := t.row(*t.rows.at(rows.Next())); strings.EqualFold(row.Title, title) {
+		if row := t.unpack(*t.rows.at(rows.Next())); strings.EqualFold(row.Title, title) {
 			ids = append(ids, row.ID)
 		}
 	}
 	return ids
 }
 
-// intersect gives base narrowed by all filters but one (-1: by all).
+// intersect returns base narrowed by all filters except the one at index without. Pass -1 to apply them all.
 func intersect(base *roaring.Bitmap, filters []*roaring.Bitmap, without int) *roaring.Bitmap {
 	all := []*roaring.Bitmap{base}
 	for i, filter := range filters {
@@ -175,9 +177,10 @@ func intersect(base *roaring.Bitmap, filters []*roaring.Bitmap, without int) *ro
 	return roaring.FastAnd(all...)
 }
 
-func (t *Table) page(o *order, matching *roaring.Bitmap, q Request) []Row {
-	if matching.GetCardinality() <= sparseRows {
-		return t.sparsePage(o, matching, q)
+// pageRows returns the matching rows from q.Offset on, at most q.Limit of them, in the given order.
+func (t *Table) pageRows(o *sortIndex, matching *roaring.Bitmap, q Request) []Row {
+	if matching.GetCardinality() <= maxSparseRows {
+		return t.sparsePageRows(o, matching, q)
 	}
 	rows := make([]Row, 0, q.Limit)
 	first, skip, all := 0, q.Offset, matching == t.live
@@ -193,15 +196,15 @@ func (t *Table) page(o *order, matching *roaring.Bitmap, q Request) []Row {
 			skip--
 			continue
 		}
-		if rows = append(rows, t.row(*t.rows.at(at))); len(rows) == q.Limit {
+		if rows = append(rows, t.unpack(*t.rows.at(at))); len(rows) == q.Limit {
 			break
 		}
 	}
 	return rows
 }
 
-// rank gives how many of the matching rows stand before one of them.
-func (o *order) rank(at uint32, matching *roaring.Bitmap, descending bool) (before int) {
+// rank returns how many matching rows precede the given row.
+func (o *sortIndex) rank(at uint32, matching *roaring.Bitmap, descending bool) (before int) {
 	for i := range o.sorted {
 		other := o.nth(i, descending)
 		if other == at {
@@ -214,37 +217,38 @@ func (o *order) rank(at uint32, matching *roaring.Bitmap, descending bool) (befo
 	return before
 }
 
-// nth gives the row at a place in the order, from its end when it is descending.
-func (o *order) nth(i int, descending bool) uint32 {
+// nth returns the row at position i of the order, counting from the end if descending is set.
+func (o *sortIndex) nth(i int, descending bool) uint32 {
 	if descending {
 		return o.sorted[len(o.sorted)-1-i]
 	}
 	return o.sorted[i]
 }
 
-// sparseRows is up to how many matching rows sorting them is quicker than walking the whole order.
-const sparseRows = 2000
+// maxSparseRows is the number of matching rows up to which sorting them is faster than scanning the whole order.
+const maxSparseRows = 2000
 
-func (t *Table) sparsePage(o *order, matching *roaring.Bitmap, q Request) []Row {
-	found := o.arranged(matching.ToArray())
+// sparsePageRows is pageRows for few matching rows. It sorts them instead of scanning the whole order.
+func (t *Table) sparsePageRows(o *sortIndex, matching *roaring.Bitmap, q Request) []Row {
+	found := o.sortRows(matching.ToArray())
 	if q.Descending {
 		slices.Reverse(found)
 	}
 	found = found[min(q.Offset, len(found)):]
 	rows := make([]Row, 0, q.Limit)
 	for _, p := range found[:min(q.Limit, len(found))] {
-		rows = append(rows, t.row(*t.rows.at(p.at)))
+		rows = append(rows, t.unpack(*t.rows.at(p.at)))
 	}
 	return rows
 }
 
-// counts gives the counts of all facets, of quiet ones those of the wanted keys. Facets without a filter are counted within the same rows, so those whose keys
-// are many are counted in one walk.
-func (t *Table) counts(base, matching *roaring.Bitmap, filters []*roaring.Bitmap, wanted map[string][]string) map[string][]Count {
+// facetCounts returns the counts of all facets; a filter-only facet is counted only for the wanted keys. Facets without a filter are
+// all counted over the same rows, so those with many keys share a single scan.
+func (t *Table) facetCounts(base, matching *roaring.Bitmap, filters []*roaring.Bitmap, wanted map[string][]string) map[string][]Count {
 	tallies := make([][]int, len(t.facets))
 	walked := make([]bool, len(t.facets))
 	for i := range t.facets {
-		if t.spec.Facets[i].Quiet {
+		if t.spec.Facets[i].FilterOnly {
 			continue
 		}
 		within := matching
@@ -254,11 +258,11 @@ func (t *Table) counts(base, matching *roaring.Bitmap, filters []*roaring.Bitmap
 		tallies[i] = make([]int, len(t.facets[i].keys))
 		switch {
 		case within.GetCardinality() >= uint64(len(t.facets[i].keys))*rowsPerBitmap || within == t.live:
-			t.tally(i, within, tallies[i])
+			t.countByBitmaps(i, within, tallies[i])
 		case within == matching:
 			walked[i] = true
 		default:
-			t.walk(within, func(facet int, code uint32) {
+			t.scanFacetCodes(within, func(facet int, code uint32) {
 				if facet == i {
 					tallies[i][code]++
 				}
@@ -266,7 +270,7 @@ func (t *Table) counts(base, matching *roaring.Bitmap, filters []*roaring.Bitmap
 		}
 	}
 	if slices.Contains(walked, true) {
-		t.walk(matching, func(facet int, code uint32) {
+		t.scanFacetCodes(matching, func(facet int, code uint32) {
 			if walked[facet] {
 				tallies[facet][code]++
 			}
@@ -275,17 +279,17 @@ func (t *Table) counts(base, matching *roaring.Bitmap, filters []*roaring.Bitmap
 	counts := make(map[string][]Count, len(t.facets))
 	for i, tally := range tallies {
 		name := t.spec.Facets[i].Name
-		if !t.spec.Facets[i].Quiet {
-			counts[name] = ranked(t.facets[i].keys, tally)
+		if !t.spec.Facets[i].FilterOnly {
+			counts[name] = sortedCounts(t.facets[i].keys, tally)
 		} else if filters[i] != nil {
-			counts[name] = t.countsOf(i, wanted[name], intersect(base, filters, i))
+			counts[name] = t.countKeys(i, wanted[name], intersect(base, filters, i))
 		}
 	}
 	return counts
 }
 
-// countsOf gives the counts of some keys of a facet.
-func (t *Table) countsOf(facet int, keys []string, within *roaring.Bitmap) []Count {
+// countKeys returns the counts of the given keys of a facet.
+func (t *Table) countKeys(facet int, keys []string, within *roaring.Bitmap) []Count {
 	counts := make([]Count, 0, len(keys))
 	for _, key := range keys {
 		counts = append(counts, Count{key, int(t.rowsWith(facet, key).AndCardinality(within))})
@@ -293,8 +297,8 @@ func (t *Table) countsOf(facet int, keys []string, within *roaring.Bitmap) []Cou
 	return counts
 }
 
-// tally counts the keys of a facet by its bitmaps.
-func (t *Table) tally(facet int, within *roaring.Bitmap, into []int) {
+// countByBitmaps counts each key of a facet within a set of rows by intersecting bitmaps.
+func (t *Table) countByBitmaps(facet int, within *roaring.Bitmap, into []int) {
 	for code, bitmap := range t.facets[facet].bitmaps {
 		if within == t.live {
 			into[code] = int(bitmap.GetCardinality())
@@ -304,17 +308,18 @@ func (t *Table) tally(facet int, within *roaring.Bitmap, into []int) {
 	}
 }
 
-// walk hands on the facet codes of rows, row by row.
-func (t *Table) walk(rows *roaring.Bitmap, yield func(facet int, code uint32)) {
+// scanFacetCodes calls yield for every facet code of the given rows, row by row.
+func (t *Table) scanFacetCodes(rows *roaring.Bitmap, yield func(facet int, code uint32)) {
 	for it := rows.Iterator(); it.HasNext(); {
-		eachCode(t.row(*t.rows.at(it.Next())).facets, yield)
+		eachCode(t.unpack(*t.rows.at(it.Next())).facets, yield)
 	}
 }
 
-// rowsPerBitmap is how many rows can be looked at in the time that one intersection of two bitmaps takes.
+// rowsPerBitmap is how many rows can be scanned in the time that one bitmap intersection takes.
 const rowsPerBitmap = 16
 
-func ranked(keys []string, tally []int) []Count {
+// sortedCounts returns the non-zero counts, largest first and then by key.
+func sortedCounts(keys []string, tally []int) []Count {
 	counts := make([]Count, 0, len(keys))
 	for code, n := range tally {
 		if n > 0 {

@@ -10,18 +10,18 @@ import (
 	"github.com/RoaringBitmap/roaring/v2"
 )
 
-// order keeps the rows sorted, row number last, so that every row has one place.
-type order struct {
-	key     func(at uint32) Key // by what the row holds now
-	sorted  []uint32
-	unused  bool     // sorted is made at the next use
-	loose   bool     // the keys follow from another table, so that rows do not keep their places
-	counted uint64   // of a loose one: the revision of that table for which sorted was made
-	moved   []uint32 // rows whose place in sorted does not hold, or who have none yet: the next use gives them one
+// sortIndex keeps the row numbers sorted by one key. Ties are broken by row number, so every row has a unique position.
+type sortIndex struct {
+	key              func(at uint32) Key // computes the key from the row's current content
+	sorted           []uint32
+	invalid          bool     // sorted is rebuilt from scratch at the next use
+	external         bool     // the keys depend on another table, so rows cannot be moved one at a time
+	externalRevision uint64   // for an external index, the revision of the other table at which it was sorted
+	moved            []uint32 // rows that are misplaced in sorted or missing from it; the next use places them
 }
 
-// movedShare is the part of all rows from which on they are sorted anew rather than moved.
-const movedShare = 4
+// rebuildDivisor limits incremental updates: once more than about 1/rebuildDivisor of the rows have moved, the index is rebuilt.
+const rebuildDivisor = 4
 
 func (k *Key) compare(other *Key) int {
 	if c := cmp.Compare(k.Number, other.Number); c != 0 {
@@ -30,38 +30,38 @@ func (k *Key) compare(other *Key) int {
 	return strings.Compare(k.Text, other.Text)
 }
 
-// keyOf gives how the rows' keys in the i-th order are found.
-func (t *Table) keyOf(i int) func(at uint32) Key {
+// sortKeyFunc returns the function that computes a row's key in the i-th order.
+func (t *Table) sortKeyFunc(i int) func(at uint32) Key {
 	by := t.spec.Orders[i]
 	if by.Key != nil {
-		return t.ofRow(by.Key)
+		return t.rowKeyFunc(by.Key)
 	}
 	if by.Date != nil {
-		return t.ofRow(func(row *Row) Key { return Key{Number: int64(by.Date(row))} })
+		return t.rowKeyFunc(func(row *Row) Key { return Key{Number: int64(by.Date(row))} })
 	}
 	if by.Counted != nil {
-		return func(at uint32) Key { return Key{Number: int64(t.counting(at, by.Counted))} }
+		return func(at uint32) Key { return Key{Number: int64(t.countLinkedAt(at, by.Counted))} }
 	}
-	facet := t.facet(by.Facet)
+	facet := t.facetIndex(by.Facet)
 	return func(at uint32) Key { return Key{Text: t.firstKey(facet, at)} }
 }
 
-// rowsToLookAt spares a sort of a million rows as many allocations.
-var rowsToLookAt = sync.Pool{New: func() any { return new(Row) }}
+// rowPool saves one allocation per row during a sort.
+var rowPool = sync.Pool{New: func() any { return new(Row) }}
 
-// ofRow gives keys by a function that keeps nothing of the row but its texts.
-func (t *Table) ofRow(key func(*Row) Key) func(at uint32) Key {
+// rowKeyFunc adapts a key function on rows to row numbers. The function must not retain the row, only its strings.
+func (t *Table) rowKeyFunc(key func(*Row) Key) func(at uint32) Key {
 	return func(at uint32) Key {
-		row := rowsToLookAt.Get().(*Row)
-		defer rowsToLookAt.Put(row)
-		*row = t.row(*t.rows.at(at))
+		row := rowPool.Get().(*Row)
+		defer rowPool.Put(row)
+		*row = t.unpack(*t.rows.at(at))
 		return key(row)
 	}
 }
 
-// firstKey gives a row's first key in a facet, or "".
+// firstKey returns a row's first key in a facet, or "" if it has none.
 func (t *Table) firstKey(facet int, at uint32) string {
-	codes := codesOf(t.row(*t.rows.at(at)).facets, facet)
+	codes := codesOf(t.unpack(*t.rows.at(at)).facets, facet)
 	if len(codes) == 0 {
 		return ""
 	}
@@ -71,115 +71,115 @@ func (t *Table) firstKey(facet int, at uint32) string {
 	return ""
 }
 
-// placed is a row with its key, so that sorting need not look at the row again.
-type placed struct {
+// keyedRow is a row number with its sort key, so that sorting need not unpack the row again.
+type keyedRow struct {
 	key Key
 	at  uint32
 }
 
-func (p *placed) compare(other *placed) int {
+func (p *keyedRow) compare(other *keyedRow) int {
 	if c := p.key.compare(&other.key); c != 0 {
 		return c
 	}
 	return cmp.Compare(p.at, other.at)
 }
 
-// arranged gives rows in their order; they come ascending.
-func (o *order) arranged(rows []uint32) []placed {
-	all := make([]placed, len(rows))
+// sortRows returns the given rows in sort order. They must be passed in ascending order of row number.
+func (o *sortIndex) sortRows(rows []uint32) []keyedRow {
+	all := make([]keyedRow, len(rows))
 	for i, at := range rows {
-		all[i] = placed{o.key(at), at}
+		all[i] = keyedRow{o.key(at), at}
 	}
-	return sortPlaced(all)
+	return sortKeyedRows(all)
 }
 
-// before gives how many of the sorted rows stand before a place. It looks at the nearest first.
-func (o *order) before(sorted []uint32, p *placed) int {
-	stands := func(i int) bool {
-		other := placed{o.key(sorted[i]), sorted[i]}
+// countBefore returns how many of the sorted rows precede p. It uses a galloping search, since the answer is usually small.
+func (o *sortIndex) countBefore(sorted []uint32, p *keyedRow) int {
+	precedes := func(i int) bool {
+		other := keyedRow{o.key(sorted[i]), sorted[i]}
 		return other.compare(p) < 0
 	}
 	reach := 1
-	for reach <= len(sorted) && stands(reach-1) {
+	for reach <= len(sorted) && precedes(reach-1) {
 		reach *= 2
 	}
 	from, to := reach/2, min(reach-1, len(sorted))
-	return from + sort.Search(to-from, func(i int) bool { return !stands(from + i) })
+	return from + sort.Search(to-from, func(i int) bool { return !precedes(from + i) })
 }
 
-// forget leaves all to the next use.
-func (o *order) forget() { o.sorted, o.moved, o.unused = nil, nil, true }
+// invalidate discards the index, so that the next use rebuilds it.
+func (o *sortIndex) invalidate() { o.sorted, o.moved, o.invalid = nil, nil, true }
 
-// later notes a row to be moved at the next use.
-func (o *order) later(at uint32) {
-	if o.moved = append(o.moved, at); len(o.moved) > bulkRows+len(o.sorted)/movedShare {
-		o.forget()
+// deferMove notes a row that has to be placed at the next use.
+func (o *sortIndex) deferMove(at uint32) {
+	if o.moved = append(o.moved, at); len(o.moved) > bulkRows+len(o.sorted)/rebuildDivisor {
+		o.invalidate()
 	}
 }
 
-// remove takes out a row that still has its content.
-func (o *order) remove(at uint32, bulk bool) {
+// remove takes a row out of the index. The row must still have its old content.
+func (o *sortIndex) remove(at uint32, bulk bool) {
 	switch {
-	case o.unused:
-	case o.loose:
-		o.forget()
+	case o.invalid:
+	case o.external:
+		o.invalidate()
 	case bulk || len(o.moved) > 0:
-		o.later(at)
+		o.deferMove(at)
 	default:
-		place := o.placeOf(at)
+		place := o.positionOf(at)
 		o.sorted = slices.Delete(o.sorted, place, place+1)
 	}
 }
 
-// insert gives a row that has its content a place.
-func (o *order) insert(at uint32, bulk bool) {
+// insert adds a row to the index. The row must already have its new content.
+func (o *sortIndex) insert(at uint32, bulk bool) {
 	switch {
-	case o.unused:
-	case o.loose:
-		o.forget()
+	case o.invalid:
+	case o.external:
+		o.invalidate()
 	case bulk || len(o.moved) > 0:
-		o.later(at)
+		o.deferMove(at)
 	default:
-		o.sorted = slices.Insert(o.sorted, o.placeOf(at), at)
+		o.sorted = slices.Insert(o.sorted, o.positionOf(at), at)
 	}
 }
 
-// placeOf gives where a row stands, or belongs.
-func (o *order) placeOf(at uint32) int {
-	own := placed{o.key(at), at}
+// positionOf returns the position that a row has, or should have, in sorted.
+func (o *sortIndex) positionOf(at uint32) int {
+	own := keyedRow{o.key(at), at}
 	return sort.Search(len(o.sorted), func(i int) bool {
-		other := placed{o.key(o.sorted[i]), o.sorted[i]}
+		other := keyedRow{o.key(o.sorted[i]), o.sorted[i]}
 		return other.compare(&own) >= 0
 	})
 }
 
-func (o *order) stale() bool { return o.unused || len(o.moved) > 0 }
+func (o *sortIndex) isStale() bool { return o.invalid || len(o.moved) > 0 }
 
-// freshen makes sorted hold the live rows in their order.
-func (o *order) freshen(live *roaring.Bitmap) {
+// refresh brings sorted up to date with the live rows.
+func (o *sortIndex) refresh(live *roaring.Bitmap) {
 	moved := o.moved
-	if o.unused {
+	if o.invalid {
 		moved = live.ToArray()
 	}
 	gone := roaring.BitmapOf(moved...)
 	stay := make([]uint32, 0, int(live.GetCardinality()))
-	marks := dense(gone)
+	marks := newRowSet(gone)
 	for _, at := range o.sorted {
 		if !marks.has(at) {
 			stay = append(stay, at)
 		}
 	}
 	gone.And(live)
-	o.sorted, o.moved, o.unused = o.merged(stay, o.arranged(gone.ToArray())), nil, false
+	o.sorted, o.moved, o.invalid = o.merge(stay, o.sortRows(gone.ToArray())), nil, false
 }
 
-// merged puts rows that are in order among others that are.
-func (o *order) merged(stay []uint32, arriving []placed) []uint32 {
+// merge merges two sorted sequences of rows.
+func (o *sortIndex) merge(stay []uint32, arriving []keyedRow) []uint32 {
 	all := make([]uint32, 0, len(stay)+len(arriving)+spareRows)
 	for i := range arriving {
 		n := 0
 		if len(stay) > 0 {
-			n = o.before(stay, &arriving[i])
+			n = o.countBefore(stay, &arriving[i])
 		}
 		all = append(append(all, stay[:n]...), arriving[i].at)
 		stay = stay[n:]
@@ -187,13 +187,13 @@ func (o *order) merged(stay []uint32, arriving []placed) []uint32 {
 	return append(all, stay...)
 }
 
-// spareRows is room for rows to come, so that the first of them does not copy the order.
+// spareRows is extra capacity, so that the next insertion does not copy the whole index.
 const spareRows = 1024
 
-// rowSet is a set of rows that is quick to ask.
+// rowSet is a dense bit set of row numbers, for fast membership tests.
 type rowSet []uint64
 
-func dense(rows *roaring.Bitmap) rowSet {
+func newRowSet(rows *roaring.Bitmap) rowSet {
 	if rows.IsEmpty() {
 		return nil
 	}

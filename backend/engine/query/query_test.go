@@ -36,7 +36,7 @@ func phase(s *record.State) string {
 
 func newTable() *query.Table { return query.NewTable(query.SpecFor(kinds, phase), kinds) }
 
-// toy is the plain form of a record that the slow model works on.
+// toy is a simplified record for the naive reference model.
 type toy struct {
 	n            int
 	title        string
@@ -110,14 +110,14 @@ func TestListEqualsThePlainWay(t *testing.T) {
 				sources = append(sources, x.source())
 			}
 			table.Put(sources...)
-			forget(t, table, model)
+			removeSome(t, table, model)
 			compare(t, table, model)
 		}
 	})
 }
 
-// forget takes some records out, whether they are there or not.
-func forget(t *rapid.T, table *query.Table, model map[int]toy) {
+// removeSome removes some records, whether or not they exist.
+func removeSome(t *rapid.T, table *query.Table, model map[int]toy) {
 	var ids []record.ID
 	want := 0
 	for _, n := range rapid.SliceOfNDistinct(rapid.IntRange(0, 400), 0, rapid.SampledFrom([]int{1, 1, 2, 2, 300}).Draw(t, "forgotten at most"), rapid.ID).Draw(t, "forgotten") {
@@ -127,7 +127,7 @@ func forget(t *rapid.T, table *query.Table, model map[int]toy) {
 		delete(model, n)
 		ids = append(ids, id(n))
 	}
-	if kinds := table.Forget(ids...); len(kinds) != want {
+	if kinds := table.Remove(ids...); len(kinds) != want {
 		t.Fatalf("%d rows were forgotten, want %d", len(kinds), want)
 	}
 }
@@ -223,10 +223,10 @@ func TestPagesCoverEveryRowOnce(t *testing.T) {
 	}
 }
 
-// shelf is a store that tables load from.
-type shelf map[int]toy
+// fakeStore is a store from which tables can load.
+type fakeStore map[int]toy
 
-func (s shelf) EachView(_ context.Context, yield func(*record.State) error) error {
+func (s fakeStore) EachView(_ context.Context, yield func(*record.State) error) error {
 	for _, x := range s {
 		if err := yield(x.source().State); err != nil {
 			return err
@@ -236,7 +236,7 @@ func (s shelf) EachView(_ context.Context, yield func(*record.State) error) erro
 }
 
 func TestLoadingAgainLeavesNothingBehind(t *testing.T) {
-	store := shelf{1: {n: 1, title: "stays", status: "new"}, 2: {n: 2, title: "goes", status: "new"}}
+	store := fakeStore{1: {n: 1, title: "stays", status: "new"}, 2: {n: 2, title: "goes", status: "new"}}
 	tables := query.NewTables(query.TablesConfig{
 		Store: store, Kinds: kinds, Phase: phase,
 		Provisional: func(*record.State) string { return "" }, Parked: func(record.ID) int { return 0 },

@@ -8,14 +8,14 @@ import (
 	"holdfast/backend/core/clock"
 )
 
-// Range is a span of time. It holds what lies at From or after it and before To; the zero of either sets no bound.
+// Range is a time span that includes From and excludes To. A zero bound is open.
 type Range struct{ From, To clock.Stamp }
 
-// Undated is the range of what has no date.
+// Undated is the range that selects records without a date.
 var Undated = Range{From: never}
 
-// places gives where in the order of a date a range begins and ends.
-func (o *order) places(r Range) (first, end int) {
+// rangeBounds returns the positions at which a range starts and ends in a date order.
+func (o *sortIndex) rangeBounds(r Range) (first, end int) {
 	from := func(date clock.Stamp) int {
 		return sort.Search(len(o.sorted), func(i int) bool { return o.key(o.sorted[i]).Number >= int64(date) })
 	}
@@ -29,11 +29,11 @@ func (o *order) places(r Range) (first, end int) {
 	return first, max(first, from(r.To))
 }
 
-// within gives the rows whose date lies in one of the ranges.
-func (t *Table) within(o *order, ranges []Range) *roaring.Bitmap {
+// rowsInRanges returns the rows whose date lies in one of the ranges.
+func (t *Table) rowsInRanges(o *sortIndex, ranges []Range) *roaring.Bitmap {
 	set := make(rowSet, t.rows.length/64+1)
 	for _, r := range ranges {
-		first, end := o.places(r)
+		first, end := o.rangeBounds(r)
 		for _, at := range o.sorted[first:end] {
 			set[at/64] |= 1 << (at % 64)
 		}
@@ -41,10 +41,10 @@ func (t *Table) within(o *order, ranges []Range) *roaring.Bitmap {
 	return roaring.FromDense(set, false)
 }
 
-// narrowed gives the rows of base whose dates lie in the ranges asked for, by the name of each date.
-func (t *Table) narrowed(base *roaring.Bitmap, wanted map[string][]Range) *roaring.Bitmap {
+// filterByRanges returns the rows of base whose dates lie in the wanted ranges, which are keyed by the name of the date.
+func (t *Table) filterByRanges(base *roaring.Bitmap, wanted map[string][]Range) *roaring.Bitmap {
 	for name, ranges := range wanted {
-		base = roaring.And(base, t.within(&t.orders[t.order(name)], ranges))
+		base = roaring.And(base, t.rowsInRanges(&t.orders[t.orderIndex(name)], ranges))
 	}
 	return base
 }

@@ -11,33 +11,34 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// related keeps how assets, services and the like hang together, from both sides. It is safe for concurrent use.
-type related struct {
-	mu   sync.RWMutex
-	said map[record.ID][]impact.Relation // by the record itself; every one that can be related has an entry
-	told map[record.ID][]impact.Relation // of a record by others, as it reads from the record
+// relationGraph indexes the relations between assets, services and similar records in both directions. It is safe for concurrent use.
+type relationGraph struct {
+	mu       sync.RWMutex
+	outgoing map[record.ID][]impact.Relation // stored on the record itself; every record that can have relations has an entry
+	incoming map[record.ID][]impact.Relation // stored on other records, and inverted to read from this record
 }
 
-func (r *related) put(kinds record.Catalogue, sources []Source) {
+// put updates the graph from changed records. Archived records are removed.
+func (r *relationGraph) put(kinds record.Catalogue, sources []Source) {
 	for i := range sources {
 		state := sources[i].State
 		kind, known := kinds.Kind(state.Kind)
 		switch {
 		case !known || !kind.Has(trait.Related):
 		case state.Archived:
-			r.forget(state.ID)
+			r.remove(state.ID)
 		default:
 			r.set(state.ID, relationsOf(kind, state))
 		}
 	}
 }
 
-// relationsOf gives what a record is to others by its links, and by those of its fields that say as much.
+// relationsOf returns the relations that a record stores, in its links and in the reference fields that imply a relation.
 func relationsOf(kind *record.Kind, state *record.State) []impact.Relation {
 	relations := []impact.Relation{}
 	add := func(as string, to record.ID) {
-		meaning, _ := link.Of(as)
-		if relation := (impact.Relation{As: meaning.Key, To: to}); to != (record.ID{}) && !slices.Contains(relations, relation) {
+		linkType, _ := link.Of(as)
+		if relation := (impact.Relation{As: linkType.Key, To: to}); to != (record.ID{}) && !slices.Contains(relations, relation) {
 			relations = append(relations, relation)
 		}
 	}
@@ -58,65 +59,67 @@ func relationsOf(kind *record.Kind, state *record.State) []impact.Relation {
 	return relations
 }
 
-func (r *related) set(id record.ID, relations []impact.Relation) {
+// set replaces the outgoing relations of a record.
+func (r *relationGraph) set(id record.ID, relations []impact.Relation) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	before, known := r.said[id]
+	before, known := r.outgoing[id]
 	if known && slices.Equal(before, relations) {
 		return
 	}
-	if r.said == nil {
-		r.said, r.told = map[record.ID][]impact.Relation{}, map[record.ID][]impact.Relation{}
+	if r.outgoing == nil {
+		r.outgoing, r.incoming = map[record.ID][]impact.Relation{}, map[record.ID][]impact.Relation{}
 	}
-	r.unsay(id, before)
-	r.said[id] = relations
+	r.removeIncoming(id, before)
+	r.outgoing[id] = relations
 	for _, relation := range relations {
-		r.told[relation.To] = append(r.told[relation.To], inverse(relation, id))
+		r.incoming[relation.To] = append(r.incoming[relation.To], inverse(relation, id))
 	}
 }
 
-// inverse gives a relation of a record as it reads from the other one.
+// inverse returns a record's relation as seen from its target.
 func inverse(relation impact.Relation, of record.ID) impact.Relation {
-	meaning, _ := link.Of(relation.As)
-	return impact.Relation{As: meaning.Inverse, To: of}
+	linkType, _ := link.Of(relation.As)
+	return impact.Relation{As: linkType.Inverse, To: of}
 }
 
-func (r *related) unsay(id record.ID, relations []impact.Relation) {
+// removeIncoming removes the inverses of a record's relations from their targets.
+func (r *relationGraph) removeIncoming(id record.ID, relations []impact.Relation) {
 	for _, relation := range relations {
-		left := r.told[relation.To]
+		left := r.incoming[relation.To]
 		if at := slices.Index(left, inverse(relation, id)); at >= 0 {
 			left[at] = left[len(left)-1]
 			left = left[:len(left)-1]
 		}
-		if r.told[relation.To] = left; len(left) == 0 {
-			delete(r.told, relation.To)
+		if r.incoming[relation.To] = left; len(left) == 0 {
+			delete(r.incoming, relation.To)
 		}
 	}
 }
 
-func (r *related) forget(id record.ID) {
+func (r *relationGraph) remove(id record.ID) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.unsay(id, r.said[id])
-	delete(r.said, id)
+	r.removeIncoming(id, r.outgoing[id])
+	delete(r.outgoing, id)
 }
 
-// Relations gives what a record is to others, by some meanings, whichever of them says it, in a steady order. One that was archived, or
-// is not here, hangs together with nothing.
-func (t *Tables) Relations(of record.ID, meanings []string) []impact.Relation {
-	r := &t.related
+// Relations returns a record's relations of the given link types, whichever side stores them, in a stable order. Relations to records
+// that are archived or not on this device are left out.
+func (t *Tables) Relations(of record.ID, linkTypes []string) []impact.Relation {
+	r := &t.relations
 	r.mu.RLock()
 	defer r.mu.RUnlock()
-	said := r.said[of]
+	said := r.outgoing[of]
 	var found []impact.Relation
 	for _, relation := range said {
-		if _, here := r.said[relation.To]; here && slices.Contains(meanings, relation.As) {
+		if _, here := r.outgoing[relation.To]; here && slices.Contains(linkTypes, relation.As) {
 			found = append(found, relation)
 		}
 	}
-	once := len(found) // what both sides say is said once
-	for _, relation := range r.told[of] {
-		if slices.Contains(meanings, relation.As) && !slices.Contains(found[:once], relation) {
+	once := len(found) // a relation that both sides store is returned once
+	for _, relation := range r.incoming[of] {
+		if slices.Contains(linkTypes, relation.As) && !slices.Contains(found[:once], relation) {
 			found = append(found, relation)
 		}
 	}
@@ -126,23 +129,23 @@ func (t *Tables) Relations(of record.ID, meanings []string) []impact.Relation {
 	return found
 }
 
-func (r *related) save(w *blockWriter) {
+func (r *relationGraph) save(w *blockWriter) {
 	r.mu.RLock()
 	defer r.mu.RUnlock()
-	w.number(len(r.said))
-	for id, relations := range r.said {
-		w.text(string(id[:]))
-		w.number(len(relations))
+	w.writeInt(len(r.outgoing))
+	for id, relations := range r.outgoing {
+		w.writeString(string(id[:]))
+		w.writeInt(len(relations))
 		for _, relation := range relations {
-			w.text(relation.As)
-			w.text(string(relation.To[:]))
+			w.writeString(relation.As)
+			w.writeString(string(relation.To[:]))
 		}
 	}
 }
 
-func (r *related) restore(from *blockReader) {
+func (r *relationGraph) restore(from *blockReader) {
 	id := func() record.ID {
-		text := from.text()
+		text := from.readString()
 		if len(text) != idBytes {
 			if from.err == nil {
 				from.err = errDamaged
@@ -151,19 +154,19 @@ func (r *related) restore(from *blockReader) {
 		}
 		return record.ID([]byte(text))
 	}
-	for n := from.number(); n > 0 && from.err == nil; n-- {
+	for n := from.readInt(); n > 0 && from.err == nil; n-- {
 		of, relations := id(), []impact.Relation{}
-		for m := from.number(); m > 0 && from.err == nil; m-- {
-			meaning, _ := link.Of(from.text())
-			relations = append(relations, impact.Relation{As: meaning.Key, To: id()})
+		for m := from.readInt(); m > 0 && from.err == nil; m-- {
+			linkType, _ := link.Of(from.readString())
+			relations = append(relations, impact.Relation{As: linkType.Key, To: id()})
 		}
 		r.set(of, relations)
 	}
 }
 
-func (r *related) clear() {
+func (r *relationGraph) clear() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	clear(r.said)
-	clear(r.told)
+	clear(r.outgoing)
+	clear(r.incoming)
 }

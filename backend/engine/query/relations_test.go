@@ -13,18 +13,18 @@ import (
 	"holdfast/backend/itsm/catalog"
 )
 
-type nothing struct{}
+type emptyStore struct{}
 
-func (nothing) EachView(context.Context, func(*record.State) error) error { return nil }
+func (emptyStore) EachView(context.Context, func(*record.State) error) error { return nil }
 
-func landscape() *query.Tables {
+func newRelationTables() *query.Tables {
 	return query.NewTables(query.TablesConfig{
-		Store: nothing{}, Kinds: append(asset.Kinds(), catalog.Kinds()...), Phase: phase,
+		Store: emptyStore{}, Kinds: append(asset.Kinds(), catalog.Kinds()...), Phase: phase,
 		Provisional: func(*record.State) string { return "" }, Parked: func(record.ID) int { return 0 },
 	})
 }
 
-func machine(n int, links ...record.Link) *record.State {
+func assetState(n int, links ...record.Link) *record.State {
 	state := &record.State{ID: id(n), Kind: asset.Asset, Space: record.SiteSpace("LYO"), Fields: map[string]record.Field{}}
 	var elements []record.Element
 	for _, held := range links {
@@ -35,8 +35,8 @@ func machine(n int, links ...record.Link) *record.State {
 }
 
 func TestRelationsReadFromBothSidesAndFollowTheRecords(t *testing.T) {
-	tables := landscape()
-	blade := machine(2)
+	tables := newRelationTables()
+	blade := assetState(2)
 	blade.Fields[asset.FieldParent] = record.Field{Values: []record.Held{{Value: record.Ref(id(1))}}}
 	mail := &record.State{
 		ID:     id(3),
@@ -44,7 +44,7 @@ func TestRelationsReadFromBothSidesAndFollowTheRecords(t *testing.T) {
 		Fields: map[string]record.Field{"depends_on": {Elements: []record.Element{{Value: record.Ref(id(4))}}}},
 	}
 	other := &record.State{ID: id(4), Kind: catalog.Service, Fields: map[string]record.Field{}}
-	tables.Refresh(machine(1, record.Link{As: link.Hosts, To: id(3)}, record.Link{As: link.Hosts, To: id(9)}), blade, mail, other)
+	tables.Refresh(assetState(1, record.Link{As: link.Hosts, To: id(3)}, record.Link{As: link.Hosts, To: id(9)}), blade, mail, other)
 	all := []string{link.RunsOn, link.Hosts, link.DependsOn, link.NeededBy, link.PartOf, link.HasPart}
 	check := func(of int, want string) {
 		t.Helper()
@@ -57,7 +57,7 @@ func TestRelationsReadFromBothSidesAndFollowTheRecords(t *testing.T) {
 		}
 	}
 	number := func(n int) string { return fmt.Sprint(id(n)[15]) }
-	check(1, "has_part "+number(2)+" hosts "+number(3)+" ") // what is not here is nothing to it
+	check(1, "has_part "+number(2)+" hosts "+number(3)+" ") // relations to missing records are left out
 	check(2, "part_of "+number(1)+" ")
 	check(3, "depends_on "+number(4)+" runs_on "+number(1)+" ")
 	check(4, "needed_by "+number(3)+" ")
@@ -66,13 +66,13 @@ func TestRelationsReadFromBothSidesAndFollowTheRecords(t *testing.T) {
 	if err := tables.Save(&file, nil, "note"); err != nil {
 		t.Fatal(err)
 	}
-	tables = landscape()
-	if err := tables.Restore(&file, nil, good); err != nil {
+	tables = newRelationTables()
+	if err := tables.Restore(&file, nil, acceptAnyNote); err != nil {
 		t.Fatal(err)
 	}
 	check(3, "depends_on "+number(4)+" runs_on "+number(1)+" ")
 
-	tables.Refresh(machine(1))
+	tables.Refresh(assetState(1))
 	check(3, "depends_on "+number(4)+" ")
 	other.Archived = true
 	tables.Refresh(other)

@@ -11,11 +11,11 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Facets that every table has beside those of its kinds' definitions.
+// Facets that every table has in addition to those that its kinds define.
 const (
 	FacetKind  = "kind"
 	FacetSite  = "site"
-	FacetPhase = "phase" // open, paused, resolved or closed, by the life cycle, or what the desk puts in its place
+	FacetPhase = "phase" // the workflow phase (open, paused, resolved or closed), or what the desk substitutes for it
 	FacetMark  = "mark"  // MarkPending, MarkConflict, MarkParked
 )
 
@@ -39,10 +39,10 @@ const (
 	OrderDue     = "due"
 )
 
-// Phase tells the phase of a record in its kind's life cycle, or "".
+// Phase returns the workflow phase of a record, or "".
 type Phase func(*record.State) string
 
-// SpecFor derives a table's specification from the definitions of its kinds, which share one table.
+// SpecFor derives the specification of a table from the definitions of the kinds that share it.
 func SpecFor(kinds []record.Kind, phase Phase) Spec {
 	var spec Spec
 	state := ""
@@ -52,7 +52,7 @@ func SpecFor(kinds []record.Kind, phase Phase) Spec {
 	spec.Facets = []Facet{
 		{Name: FacetKind, Values: func(s *Source) []string { return []string{s.State.Kind} }},
 		{Name: FacetSite, Values: siteOf},
-		{Name: FacetMark, Values: marks},
+		{Name: FacetMark, Values: syncMarks},
 	}
 	spec.Orders = []Order{
 		{Name: OrderNumber, Key: numberKey},
@@ -64,24 +64,24 @@ func SpecFor(kinds []record.Kind, phase Phase) Spec {
 		if field.Rule == record.RuleState {
 			state = field.Name
 		}
-		if isCounted(field) {
-			spec.Facets = append(spec.Facets, Facet{Name: field.Name, Values: valuesOf(field), Set: field.Rule == record.RuleSet})
+		if isCountedFacet(field) {
+			spec.Facets = append(spec.Facets, Facet{Name: field.Name, Values: facetValuesFunc(field), Set: field.Rule == record.RuleSet})
 			spec.Orders = append(spec.Orders, Order{Name: field.Name, Facet: field.Name})
 		}
 		if field.Type == record.TypeInstant && field.Rule == record.RuleRegister {
-			place := len(spec.Moments)
-			spec.Moments = append(spec.Moments, Moment{Name: field.Name, Value: func(s *Source) clock.Stamp { return s.State.Shown(field.Name).AsInstant() }})
-			spec.Orders = append(spec.Orders, Order{Name: field.Name, Date: func(r *Row) clock.Stamp { return orNever(r.moment(place)) }})
+			column := len(spec.StampColumns)
+			spec.StampColumns = append(spec.StampColumns, StampColumn{Name: field.Name, Value: func(s *Source) clock.Stamp { return s.State.Shown(field.Name).AsInstant() }})
+			spec.Orders = append(spec.Orders, Order{Name: field.Name, Date: func(r *Row) clock.Stamp { return orNever(r.stampColumn(column)) }})
 		}
-		if isFigure(field) {
-			place := len(spec.Moments)
-			spec.Moments = append(spec.Moments, Moment{Name: field.Name, Value: func(s *Source) clock.Stamp { return figureOf(s.State.Shown(field.Name)) }})
-			spec.Orders = append(spec.Orders, Order{Name: field.Name, Figure: true, Date: func(r *Row) clock.Stamp { return r.moment(place) }})
+		if isNumeric(field) {
+			column := len(spec.StampColumns)
+			spec.StampColumns = append(spec.StampColumns, StampColumn{Name: field.Name, Value: func(s *Source) clock.Stamp { return numericStampOf(s.State.Shown(field.Name)) }})
+			spec.Orders = append(spec.Orders, Order{Name: field.Name, Numeric: true, Date: func(r *Row) clock.Stamp { return r.stampColumn(column) }})
 		}
 		if field.Filter {
-			spec.Facets = append(spec.Facets, Facet{Name: field.Name, Values: valuesOf(field), Quiet: true, Set: field.Rule == record.RuleSet})
+			spec.Facets = append(spec.Facets, Facet{Name: field.Name, Values: facetValuesFunc(field), FilterOnly: true, Set: field.Rule == record.RuleSet})
 		}
-		if field.Filter && !isCounted(field) && field.Type == record.TypeText && field.Rule != record.RuleSet {
+		if field.Filter && !isCountedFacet(field) && field.Type == record.TypeText && field.Rule != record.RuleSet {
 			spec.Orders = append(spec.Orders, Order{Name: field.Name, Facet: field.Name})
 		}
 	}
@@ -93,43 +93,47 @@ func SpecFor(kinds []record.Kind, phase Phase) Spec {
 	spec.Orders = append(spec.Orders, Order{Name: OrderTitle, Key: titleKey})
 	if state != "" {
 		spec.Facets = append(spec.Facets, Facet{Name: FacetPhase, Values: func(s *Source) []string {
-			return some(phase(s.State))
+			return keysOf(phase(s.State))
 		}})
 	}
 	return spec
 }
 
-// isCounted says whether lists count what a field can be and filter by it. What people choose from a few words always is, whatever its definition says.
-func isCounted(field record.Definition) bool {
+// isCountedFacet reports whether lists filter by a field and count its values. Choices and flags always qualify, whatever their
+// definition says.
+func isCountedFacet(field record.Definition) bool {
 	chosen := field.Rule == record.RuleRegister && (field.Type == record.TypeChoice || field.Type == record.TypeFlag)
 	return field.Name != FacetSite && (field.Facet || chosen)
 }
 
-func isFigure(field record.Definition) bool {
+// isNumeric reports whether a field holds a single integer or amount by which lists can sort.
+func isNumeric(field record.Definition) bool {
 	return (field.Type == record.TypeInteger || field.Type == record.TypeMoney) && (field.Rule == record.RuleRegister || field.Rule == record.RuleUnique)
 }
 
-// figureOf keeps a number where dates are kept, so that tables sort and cut by it alike; zero: there is none.
-func figureOf(value record.Value) clock.Stamp {
+// numericStampOf encodes a numeric value as a stamp, so that numbers and dates share sorting and range filters. It returns zero for no
+// value.
+func numericStampOf(value record.Value) clock.Stamp {
 	if len(value) == 0 {
 		return 0
 	}
 	return Figure(value.AsInteger())
 }
 
-// LeastFigure is the place of the smallest number. What has none stands before it, so that the largest come first without gaps.
+// MinNumericStamp encodes the smallest number. Records without a number sort before it, so that a descending list starts with the
+// largest.
 const LeastFigure clock.Stamp = 1
 
-// Figureless is the range of what has no number.
+// NoNumber is the range that selects records without a number.
 var Figureless = Range{To: LeastFigure}
 
-// Figure is the place of a number among the others of its order. Numbers beyond half of what fits share the outermost places.
+// NumericStamp encodes a number as a stamp that sorts in the same order. Numbers beyond half the int64 range are clamped.
 func Figure(number int64) clock.Stamp {
 	const most = math.MaxInt64 / 2
 	return clock.Stamp(max(-most+1, min(number, most-1)) + most)
 }
 
-// fieldsOf gives the fields of kinds that share a table, each once.
+// fieldsOf returns the fields of the kinds that share a table, without duplicates.
 func fieldsOf(kinds []record.Kind) []record.Definition {
 	var fields []record.Definition
 	for _, kind := range kinds {
@@ -142,20 +146,21 @@ func fieldsOf(kinds []record.Kind) []record.Definition {
 	return fields
 }
 
-// never is the date of what has none: it comes last.
+// never stands for a missing date, so that such rows sort last.
 const never clock.Stamp = math.MaxInt64
 
 func orNever(date clock.Stamp) clock.Stamp { return cmp.Or(date, never) }
 
-// siteOf names the site that a record lives in; one that all sites share says itself where it belongs, if anywhere.
+// siteOf returns the site of a record's space. For a record that all sites share, it returns the record's own site field, if set.
 func siteOf(s *Source) []string {
 	if site := s.State.Space.Site(); site != "" {
-		return some(site)
+		return keysOf(site)
 	}
-	return some(s.State.Shown(FacetSite).AsText())
+	return keysOf(s.State.Shown(FacetSite).AsText())
 }
 
-func some(key string) []string {
+// keysOf returns a slice with one key, or nil if the key is empty.
+func keysOf(key string) []string {
 	if key == "" {
 		return nil
 	}
@@ -169,7 +174,8 @@ func orNone(keys []string) []string {
 	return keys
 }
 
-func marks(s *Source) []string {
+// syncMarks returns a record's keys in FacetMark.
+func syncMarks(s *Source) []string {
 	var keys []string
 	if s.State.Pending > 0 {
 		keys = append(keys, MarkPending)
@@ -183,7 +189,7 @@ func marks(s *Source) []string {
 	return keys
 }
 
-// numberKey sorts "INC-LYO-00042" by its digits, and what has no number yet after all that has.
+// numberKey sorts a number such as "INC-LYO-00042" by its digits. Records without a number sort last.
 func numberKey(row *Row) Key {
 	number := row.Number
 	digits := len(number)
@@ -199,13 +205,14 @@ func numberKey(row *Row) Key {
 
 func titleKey(row *Row) Key { return Key{Text: strings.ToLower(row.Title)} }
 
-func valuesOf(field record.Definition) func(*Source) []string {
+// facetValuesFunc returns the function that computes a row's facet keys for a field.
+func facetValuesFunc(field record.Definition) func(*Source) []string {
 	if field.Rule == record.RuleSet {
 		return func(s *Source) []string {
 			members := s.State.Fields[field.Name].Elements
 			keys := make([]string, 0, len(members))
 			for _, member := range members {
-				keys = append(keys, textOf(member.Value))
+				keys = append(keys, valueKey(member.Value))
 				if link, ok := record.LinkIn(member.Value); ok {
 					keys = append(keys, linkKey(link.As, link.To))
 				}
@@ -214,21 +221,21 @@ func valuesOf(field record.Definition) func(*Source) []string {
 		}
 	}
 	if field.Type == record.TypeFlag {
-		return func(s *Source) []string { return orNone(some(flagOf(s.State.Shown(field.Name)))) }
+		return func(s *Source) []string { return orNone(keysOf(flagKey(s.State.Shown(field.Name)))) }
 	}
-	return func(s *Source) []string { return orNone(some(textOf(s.State.Shown(field.Name)))) }
+	return func(s *Source) []string { return orNone(keysOf(valueKey(s.State.Shown(field.Name)))) }
 }
 
-// linkKey is the key of a link with what it means; without that, a link has the id of the other record as its key.
+// linkKey is the facet key of a link together with its type. Each link is also indexed under the id of its target alone.
 func linkKey(as string, to record.ID) string { return as + ":" + to.String() }
 
-// Keys of flags. Who never said has None.
+// Facet keys of flags. A flag that was never set has the key None.
 const (
 	Yes = "yes"
 	No  = "no"
 )
 
-func flagOf(value record.Value) string {
+func flagKey(value record.Value) string {
 	switch {
 	case len(value) == 0:
 		return ""
@@ -238,8 +245,8 @@ func flagOf(value record.Value) string {
 	return No
 }
 
-// textOf gives a value's key: a text as it is, a reference or a link as the id of the other record.
-func textOf(value record.Value) string {
+// valueKey returns the facet key of a value: a text as it is, and for a reference or link the id of its target.
+func valueKey(value record.Value) string {
 	if text := value.AsText(); text != "" {
 		return text
 	}

@@ -1,5 +1,6 @@
-// Package query answers lists, filters, sorts and counts from a compact in-memory table of a replica's records: a column for each facet with
-// a bitmap for each of its values, and a sorted order for each sort key. The table is derived: it is rebuilt at start and kept current by change sets.
+// Package query filters, sorts and counts records for lists, using compact in-memory tables. A table has a column for each facet, with
+// a bitmap for each value, and a sort index for each order. Tables are derived data: they are loaded from the store or a snapshot at
+// startup and refreshed after every write.
 package query
 
 import (
@@ -13,23 +14,23 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// Source is what a row is made from.
+// Source is the input from which a row is built.
 type Source struct {
 	State       *record.State
 	Provisional string
 	Conflicts   int
 	Parked      int
-	Due         clock.Stamp // when the record's next clock runs out; zero: none does
+	Due         clock.Stamp // the record's next SLA deadline; zero if it has none
 }
 
 // Facet is a column that lists filter by and count.
 type Facet struct {
 	Name string
-	// Values gives the row's keys in this facet: none, one, or several for a set.
+	// Values returns the row's keys in this facet: none, one, or several for a set.
 	Values func(*Source) []string
-	// Quiet facets have too many keys to choose from: only those that a request filters by are counted.
-	Quiet bool
-	// Set says that a row without a value has no key, so that it is not counted. A filter finds it under None all the same.
+	// FilterOnly marks a facet with too many keys to offer as choices. Only the keys that a request filters by are counted.
+	FilterOnly bool
+	// Set means that a row without a value has no key and is not counted. A filter for None still finds it.
 	Set bool
 }
 
@@ -39,31 +40,31 @@ type Key struct {
 	Text   string
 }
 
-// Order is a sort order by name.
+// Order is a named sort order. Exactly one of Key, Date, Facet and Counted is set.
 type Order struct {
 	Name string
 	Key  func(*Row) Key
-	// Date, without a Key: by this date, which is never for rows without one. Such an order can be cut into ranges.
+	// Date sorts by a date, which is never for rows without one. Such an order also supports range filters.
 	Date func(*Row) clock.Stamp
-	// Figure says of Date that it is a number, as the function of this name gives it; zero: there is none.
-	Figure bool
-	Facet  string // without either: by the first key of this facet, rows without one first
-	// Counted, instead of all these: by how many records of another table are linked with a row.
+	// Numeric means that Date returns a number encoded by NumericStamp, or zero for a row without one.
+	Numeric bool
+	Facet   string // sorts by the first key of this facet; rows without one come first
+	// Counted sorts by the number of linked records in another table.
 	Counted *record.Counted
 }
 
-// Moment is a date that records have in a field of their own.
-type Moment struct {
+// StampColumn is a date or number field whose value is stored in each row.
+type StampColumn struct {
 	Name  string
 	Value func(*Source) clock.Stamp
 }
 
 // Spec says which records a table holds and how they can be filtered and sorted.
 type Spec struct {
-	Kinds   []string
-	Facets  []Facet
-	Moments []Moment
-	Orders  []Order
+	Kinds        []string
+	Facets       []Facet
+	StampColumns []StampColumn
+	Orders       []Order
 }
 
 // Row is one record in a list.
@@ -75,39 +76,40 @@ type Row struct {
 	Provisional string
 	Title       string
 	Created     clock.Stamp
-	Changed     clock.Stamp // as people see it: of what was imported, in the tool that it comes from
+	Changed     clock.Stamp // as displayed; for an imported record, the time in the source system
 	Edited      clock.Stamp // when the newest edit took effect
 	Due         clock.Stamp
 	Pending     bool
 	Conflicts   int
 	Parked      int
-	moments     string // the packed dates of its own fields
+	stamps      string // the packed values of the StampColumns
 	facets      string // the packed codes of its facet keys
 }
 
-// Table is safe for concurrent use; readers do not wait for each other.
+// Table holds the rows of one or more kinds. It is safe for concurrent use, and readers do not block each other.
 type Table struct {
 	spec     Spec
 	titles   map[string]string // kind -> title field
 	mu       sync.RWMutex
-	rows     pages[packed]
+	rows     chunkedSlice[packedRow]
 	index    map[record.ID]uint32
 	free     []uint32
 	live     *roaring.Bitmap
 	kinds    dictionary
 	spaces   dictionary
 	facets   []column
-	orders   []order
+	orders   []sortIndex
 	revision uint64
-	others   func(kind string) *Table // the table that holds a kind; nil: there are no others
+	tableOf  func(kind string) *Table // returns the table that holds a kind; nil for a standalone table
 }
 
-// dictionary gives strings that many rows share a code each. Codes are never taken back.
+// dictionary assigns a code to each string that many rows share. Codes are never reused.
 type dictionary struct {
 	codes map[string]uint32
 	keys  []string
 }
 
+// code returns the code of a key, assigning one if the key is new.
 func (d *dictionary) code(key string) uint32 {
 	if code, ok := d.codes[key]; ok {
 		return code
@@ -135,35 +137,35 @@ func (c *column) code(key string) uint32 {
 	return code
 }
 
-// NewTable makes an empty table. kinds tells how records are titled.
+// NewTable returns an empty table. kinds supplies the title field of each kind.
 func NewTable(spec Spec, kinds record.Catalogue) *Table {
-	t := &Table{spec: spec, titles: map[string]string{}, orders: make([]order, len(spec.Orders))}
+	t := &Table{spec: spec, titles: map[string]string{}, orders: make([]sortIndex, len(spec.Orders))}
 	for _, kind := range kinds {
 		t.titles[kind.Name] = kind.Title
 	}
 	for i := range t.orders {
-		t.orders[i].key, t.orders[i].loose = t.keyOf(i), spec.Orders[i].Counted != nil
+		t.orders[i].key, t.orders[i].external = t.sortKeyFunc(i), spec.Orders[i].Counted != nil
 	}
 	t.clear()
 	return t
 }
 
-// clear takes all rows out.
+// clear removes all rows. It does not lock the table.
 func (t *Table) clear() {
-	t.rows, t.index, t.free, t.live = pages[packed]{}, map[record.ID]uint32{}, nil, roaring.New()
+	t.rows, t.index, t.free, t.live = chunkedSlice[packedRow]{}, map[record.ID]uint32{}, nil, roaring.New()
 	t.kinds, t.spaces, t.facets = dictionary{}, dictionary{}, make([]column, len(t.spec.Facets))
 	for i := range t.orders {
-		t.orders[i].forget()
+		t.orders[i].invalidate()
 	}
 }
 
-// Kinds names the kinds whose records the table holds.
+// Kinds returns the kinds whose records the table holds.
 func (t *Table) Kinds() []string { return t.spec.Kinds }
 
-// Holds reports whether records of the kind belong into the table.
+// Holds reports whether records of the kind belong in the table.
 func (t *Table) Holds(kind string) bool { return slices.Contains(t.spec.Kinds, kind) }
 
-// Facets names what the table can be filtered by, Orders what it can be sorted by.
+// Facets returns the names of the facets by which the table can be filtered.
 func (t *Table) Facets() []string {
 	names := make([]string, 0, len(t.spec.Facets))
 	for _, facet := range t.spec.Facets {
@@ -172,7 +174,7 @@ func (t *Table) Facets() []string {
 	return names
 }
 
-// Orders is described at Facets.
+// Orders returns the names of the orders by which the table can be sorted.
 func (t *Table) Orders() []string {
 	names := make([]string, 0, len(t.spec.Orders))
 	for _, order := range t.spec.Orders {
@@ -181,29 +183,30 @@ func (t *Table) Orders() []string {
 	return names
 }
 
-// Dates names the dates that the table can be cut into ranges by.
+// Dates returns the names of the dates that support range filters.
 func (t *Table) Dates() []string {
-	return t.cutBy(false)
+	return t.rangeOrders(false)
 }
 
-// Figures names the numbers that the table can be cut into ranges by.
+// NumericFields returns the names of the numeric fields that support range filters.
 func (t *Table) Figures() []string {
-	return t.cutBy(true)
+	return t.rangeOrders(true)
 }
 
-func (t *Table) cutBy(figure bool) []string {
+// rangeOrders returns the names of the numeric orders, or of the date orders, that support range filters.
+func (t *Table) rangeOrders(numeric bool) []string {
 	var names []string
 	for _, order := range t.spec.Orders {
-		if order.Date != nil && order.Figure == figure {
+		if order.Date != nil && order.Numeric == numeric {
 			names = append(names, order.Name)
 		}
 	}
 	return names
 }
 
-// Date gives a row's date by its name; zero: it has none.
+// Date returns the named date of a row, or zero if it has none.
 func (t *Table) Date(row *Row, name string) clock.Stamp {
-	if i := t.order(name); i >= 0 && t.spec.Orders[i].Date != nil {
+	if i := t.orderIndex(name); i >= 0 && t.spec.Orders[i].Date != nil {
 		if date := t.spec.Orders[i].Date(row); date != never {
 			return date
 		}
@@ -211,7 +214,7 @@ func (t *Table) Date(row *Row, name string) clock.Stamp {
 	return 0
 }
 
-// Put brings rows up to date with their records, archived ones leave the table. Sources of other kinds are passed over.
+// Put adds or updates the rows of the given records and removes those of archived ones. It ignores records of other kinds.
 func (t *Table) Put(sources ...Source) {
 	var own []*Source
 	for i := range sources {
@@ -222,9 +225,9 @@ func (t *Table) Put(sources ...Source) {
 	if len(own) == 0 {
 		return
 	}
-	prepared := make([]prepared, len(own))
+	prepared := make([]preparedRow, len(own))
 	if len(own) > bulkRows {
-		onAllCores(len(own), func(i int) { prepared[i] = t.prepare(own[i]) })
+		parallelFor(len(own), func(i int) { prepared[i] = t.prepare(own[i]) })
 	} else {
 		for i := range own {
 			prepared[i] = t.prepare(own[i])
@@ -239,20 +242,20 @@ func (t *Table) Put(sources ...Source) {
 	}
 }
 
-// bulkRows is from how many changed rows on an order takes them in together, at its next use.
+// bulkRows is the batch size above which sort indexes defer their updates to the next use.
 const bulkRows = 64
 
-// prepared is a row with its facet keys, made outside the table's lock.
-type prepared struct {
+// preparedRow is a row with its facet keys, computed outside the table's lock.
+type preparedRow struct {
 	row      Row
 	archived bool
-	moments  []clock.Stamp
+	stamps   []clock.Stamp
 	values   [][]string
 }
 
-func (t *Table) prepare(source *Source) prepared {
+func (t *Table) prepare(source *Source) preparedRow {
 	state := source.State
-	p := prepared{
+	p := preparedRow{
 		archived: state.Archived,
 		row: Row{
 			ID: state.ID, Kind: state.Kind, Space: state.Space, Provisional: source.Provisional,
@@ -262,8 +265,8 @@ func (t *Table) prepare(source *Source) prepared {
 		},
 		values: make([][]string, len(t.spec.Facets)),
 	}
-	for _, moment := range t.spec.Moments {
-		p.moments = append(p.moments, moment.Value(source))
+	for _, moment := range t.spec.StampColumns {
+		p.stamps = append(p.stamps, moment.Value(source))
 	}
 	for i, facet := range t.spec.Facets {
 		p.values[i] = facet.Values(source)
@@ -271,40 +274,41 @@ func (t *Table) prepare(source *Source) prepared {
 	return p
 }
 
-func (t *Table) replace(p *prepared, bulk bool) {
+// replace stores a prepared row in place of the record's current one, or deletes the row of an archived record.
+func (t *Table) replace(p *preparedRow, bulk bool) {
 	at, known := t.index[p.row.ID]
 	if p.archived {
 		if known {
-			t.drop(at, bulk)
+			t.deleteRow(at, bulk)
 		}
 		return
 	}
 	row := t.pack(p)
 	switch {
 	case known && *t.rows.at(at) == row:
-		return // it shows what it showed
+		return // nothing that lists show has changed
 	case known:
-		t.remove(at, bulk)
+		t.unindexRow(at, bulk)
 	default:
-		at = t.slot()
+		at = t.allocateRow()
 		t.index[p.row.ID] = at
 	}
 	t.insert(at, row, bulk)
 }
 
-func (t *Table) pack(p *prepared) packed {
+func (t *Table) pack(p *preparedRow) packedRow {
 	facets := make([][]uint32, len(t.facets))
 	for i, values := range p.values {
 		for _, value := range values {
 			facets[i] = append(facets[i], t.facets[i].code(value))
 		}
 	}
-	room := make([]byte, 0, headBytes+len(p.row.Number)+len(p.row.Provisional)+len(p.row.Title)+4*len(facets))
-	return packed(pack(room, &p.row, t.kinds.code(p.row.Kind), t.spaces.code(string(p.row.Space)), p.moments, facets))
+	buffer := make([]byte, 0, headerBytes+len(p.row.Number)+len(p.row.Provisional)+len(p.row.Title)+4*len(facets))
+	return packedRow(pack(buffer, &p.row, t.kinds.code(p.row.Kind), t.spaces.code(string(p.row.Space)), p.stamps, facets))
 }
 
-// Forget takes out the rows of records that are no more; ids without a row are passed over. It gives the kinds of those it took out.
-func (t *Table) Forget(ids ...record.ID) []string {
+// Remove deletes the rows of records that no longer exist, ignoring unknown ids. It returns the kind of each deleted row.
+func (t *Table) Remove(ids ...record.ID) []string {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	var kinds []string
@@ -313,8 +317,8 @@ func (t *Table) Forget(ids ...record.ID) []string {
 		if !known {
 			continue
 		}
-		kinds = append(kinds, t.row(*t.rows.at(at)).Kind)
-		t.drop(at, len(ids) > bulkRows)
+		kinds = append(kinds, t.unpack(*t.rows.at(at)).Kind)
+		t.deleteRow(at, len(ids) > bulkRows)
 	}
 	if len(kinds) > 0 {
 		t.revision++
@@ -322,15 +326,16 @@ func (t *Table) Forget(ids ...record.ID) []string {
 	return kinds
 }
 
-// drop takes a row out for good.
-func (t *Table) drop(at uint32, bulk bool) {
-	t.remove(at, bulk)
+// deleteRow deletes a row and frees its row number.
+func (t *Table) deleteRow(at uint32, bulk bool) {
+	t.unindexRow(at, bulk)
 	delete(t.index, t.rows.at(at).id())
 	*t.rows.at(at) = ""
 	t.free = append(t.free, at)
 }
 
-func (t *Table) slot() uint32 {
+// allocateRow returns a free row number, reusing that of a deleted row if possible.
+func (t *Table) allocateRow() uint32 {
 	if last := len(t.free) - 1; last >= 0 {
 		at := t.free[last]
 		t.free = t.free[:last]
@@ -339,31 +344,32 @@ func (t *Table) slot() uint32 {
 	return t.rows.grow()
 }
 
-func (t *Table) remove(at uint32, bulk bool) {
+// unindexRow removes a row from the live set, the facet bitmaps and the sort indexes, but leaves its content.
+func (t *Table) unindexRow(at uint32, bulk bool) {
 	t.live.Remove(at)
 	for i := range t.orders {
 		t.orders[i].remove(at, bulk)
 	}
-	eachCode(t.row(*t.rows.at(at)).facets, func(facet int, code uint32) { t.facets[facet].bitmaps[code].Remove(at) })
+	eachCode(t.unpack(*t.rows.at(at)).facets, func(facet int, code uint32) { t.facets[facet].bitmaps[code].Remove(at) })
 }
 
-func (t *Table) insert(at uint32, row packed, bulk bool) {
+func (t *Table) insert(at uint32, row packedRow, bulk bool) {
 	*t.rows.at(at) = row
-	t.enter(at, bulk)
+	t.indexRow(at, bulk)
 }
 
-// enter has facets and orders know of a row that is in its place.
-func (t *Table) enter(at uint32, bulk bool) {
+// indexRow adds a stored row to the live set, the facet bitmaps and the sort indexes.
+func (t *Table) indexRow(at uint32, bulk bool) {
 	t.live.Add(at)
-	eachCode(t.row(*t.rows.at(at)).facets, func(facet int, code uint32) { t.facets[facet].bitmaps[code].Add(at) })
+	eachCode(t.unpack(*t.rows.at(at)).facets, func(facet int, code uint32) { t.facets[facet].bitmaps[code].Add(at) })
 	for i := range t.orders {
 		t.orders[i].insert(at, bulk)
 	}
 }
 
-// Values gives a row's keys in a facet.
+// Values returns a row's keys in a facet.
 func (t *Table) Values(row *Row, facet string) []string {
-	i := t.facet(facet)
+	i := t.facetIndex(facet)
 	if i < 0 {
 		return nil
 	}
@@ -377,9 +383,9 @@ func (t *Table) Values(row *Row, facet string) []string {
 	return keys
 }
 
-// Has reports whether any row has a key in a facet, or had it since the start.
+// Has reports whether any row has a key in a facet, or has had it since the table was loaded.
 func (t *Table) Has(facet, key string) bool {
-	i := t.facet(facet)
+	i := t.facetIndex(facet)
 	if i < 0 {
 		return false
 	}
@@ -389,11 +395,12 @@ func (t *Table) Has(facet, key string) bool {
 	return known
 }
 
-func (t *Table) facet(name string) int {
+// facetIndex returns the index of the named facet, or -1.
+func (t *Table) facetIndex(name string) int {
 	return slices.IndexFunc(t.spec.Facets, func(f Facet) bool { return f.Name == name })
 }
 
-// Row gives the row of a record.
+// Row returns the row of a record, or false if it has none.
 func (t *Table) Row(id record.ID) (Row, bool) {
 	t.mu.RLock()
 	defer t.mu.RUnlock()
@@ -401,21 +408,21 @@ func (t *Table) Row(id record.ID) (Row, bool) {
 	if !ok {
 		return Row{}, false
 	}
-	return t.row(*t.rows.at(at)), true
+	return t.unpack(*t.rows.at(at)), true
 }
 
-// Len gives the number of rows.
+// Len returns the number of rows.
 func (t *Table) Len() int {
 	t.mu.RLock()
 	defer t.mu.RUnlock()
 	return len(t.index)
 }
 
-// counted counts the rows of each kind.
-func (t *Table) counted() map[string]int {
+// countByKind returns the number of rows of each kind.
+func (t *Table) countByKind() map[string]int {
 	t.mu.RLock()
 	defer t.mu.RUnlock()
-	column := &t.facets[t.facet(FacetKind)]
+	column := &t.facets[t.facetIndex(FacetKind)]
 	counts := make(map[string]int, len(column.keys))
 	for code, key := range column.keys {
 		counts[key] = int(column.bitmaps[code].GetCardinality())
@@ -423,19 +430,19 @@ func (t *Table) counted() map[string]int {
 	return counts
 }
 
-// Revision grows with every change of the table.
+// Revision returns a counter that grows with every update of the table.
 func (t *Table) Revision() uint64 {
 	t.mu.RLock()
 	defer t.mu.RUnlock()
 	return t.revision
 }
 
-// Edition is equal to an earlier one for as long as a list has not changed. It names its table too, because lists are made anew when the configuration brings
-// other fields.
+// Version compares equal to an earlier one for as long as the table is unchanged. It identifies the table as well, because tables are
+// rebuilt when the configuration changes their fields.
 type Edition struct {
 	table    *Table
 	revision uint64
 }
 
-// Edition gives the present one.
+// Version returns the table's current version.
 func (t *Table) Edition() Edition { return Edition{t, t.Revision()} }

@@ -20,60 +20,60 @@ type Store interface {
 	EachView(ctx context.Context, yield func(*record.State) error) error
 }
 
-// Tables are the tables of all kinds, one for each group of kinds that share lists.
+// Tables holds the tables of all kinds, one for each group of kinds that are listed together.
 type Tables struct {
-	config  TablesConfig
-	defined atomic.Pointer[defined]
-	former  formerNumbers
-	related related
+	config    TablesConfig
+	current   atomic.Pointer[tableSet]
+	former    formerNumbers
+	relations relationGraph
 }
 
-// defined are the tables as the definitions of the kinds make them.
-type defined struct {
+// tableSet is the tables built for one version of the kind definitions.
+type tableSet struct {
 	kinds  record.Catalogue
 	tables []*Table
 }
 
-func (t *Tables) tables() []*Table { return t.defined.Load().tables }
+func (t *Tables) tables() []*Table { return t.current.Load().tables }
 
-// TablesConfig says what the tables are made of.
+// TablesConfig configures NewTables.
 type TablesConfig struct {
 	Store  Store
 	Kinds  record.Catalogue
 	Groups [][]string // kinds that share one table; every other kind has its own
 	Phase  Phase
-	// Provisional gives the provisional number of a record, Parked how many parked edits wait on it.
+	// Provisional returns a record's provisional number, and Parked the number of its parked edits.
 	Provisional func(*record.State) string
 	Parked      func(record.ID) int
-	// Due gives when a record's next clock runs out, zero for none; nil: there are no clocks.
+	// Due returns a record's next SLA deadline, or zero if it has none. It may be nil.
 	Due func(*record.State) clock.Stamp
 }
 
-// NewTables makes empty tables: call Load, then Refresh with every change set.
+// NewTables returns empty tables. Call Load once, and then Refresh after every write.
 func NewTables(c TablesConfig) *Tables {
 	t := &Tables{config: c}
-	t.defined.Store(define(c, c.Kinds))
+	t.current.Store(newTableSet(c, c.Kinds))
 	return t
 }
 
-// Redefine makes the lists anew where kinds have other fields now than before, and reports whether that was so. Until they are whole, readers see those of
-// before. No change may be handed in meanwhile.
+// Redefine rebuilds the tables if the fields of the kinds have changed, and reports whether it did. Readers see the old tables until
+// the new ones are complete. The caller must not update the tables meanwhile.
 func (t *Tables) Redefine(ctx context.Context, kinds record.Catalogue) (bool, error) {
 	next := &Tables{config: t.config}
-	next.defined.Store(define(t.config, kinds))
-	if next.shape() == t.shape() {
-		t.defined.Store(&defined{kinds, t.tables()}) // labels and the like may differ
+	next.current.Store(newTableSet(t.config, kinds))
+	if next.layoutFingerprint() == t.layoutFingerprint() {
+		t.current.Store(&tableSet{kinds, t.tables()}) // labels and similar details may have changed
 		return false, nil
 	}
 	if _, err := next.Load(ctx); err != nil {
 		return false, err
 	}
-	t.defined.Store(next.defined.Load())
+	t.current.Store(next.current.Load())
 	return true, nil
 }
 
-func define(c TablesConfig, kinds record.Catalogue) *defined {
-	t := &defined{kinds: kinds}
+func newTableSet(c TablesConfig, kinds record.Catalogue) *tableSet {
+	t := &tableSet{kinds: kinds}
 	grouped := map[string]bool{}
 	add := func(names []string) {
 		var members []record.Kind
@@ -96,13 +96,13 @@ func define(c TablesConfig, kinds record.Catalogue) *defined {
 		}
 	}
 	for _, table := range t.tables {
-		table.others = t.holding
+		table.tableOf = t.tableOf
 	}
 	return t
 }
 
-// holding gives the table that holds a kind, or nil.
-func (d *defined) holding(kind string) *Table {
+// tableOf returns the table that holds a kind, or nil.
+func (d *tableSet) tableOf(kind string) *Table {
 	for _, table := range d.tables {
 		if table.Holds(kind) {
 			return table
@@ -111,28 +111,28 @@ func (d *defined) holding(kind string) *Table {
 	return nil
 }
 
-// All gives every table once.
+// All returns every table.
 func (t *Tables) All() []*Table { return slices.Clone(t.tables()) }
 
-// For gives the table that holds a kind, or nil.
-func (t *Tables) For(kind string) *Table { return t.defined.Load().holding(kind) }
+// For returns the table that holds a kind, or nil.
+func (t *Tables) For(kind string) *Table { return t.current.Load().tableOf(kind) }
 
-// loadBatch is how many records Load hands to the tables at once.
+// loadBatch is the number of records that Load adds at once.
 const loadBatch = 4096
 
-// Load makes the tables hold every record of the replica and nothing else. It gives the records that it took out.
+// Load makes the tables hold exactly the records of the store. It returns the records whose rows it removed.
 func (t *Tables) Load(ctx context.Context) ([]record.ID, error) {
-	known := t.known()
+	known := t.listedRecords()
 	batch := make([]*record.State, 0, loadBatch)
 	err := t.config.Store.EachView(ctx, func(state *record.State) error {
 		delete(known, state.ID)
 		if batch = append(batch, state); len(batch) == loadBatch {
-			t.put(t.sources(batch))
+			t.put(t.buildSources(batch))
 			batch = batch[:0]
 		}
 		return nil
 	})
-	t.put(t.sources(batch))
+	t.put(t.buildSources(batch))
 	if err != nil {
 		return nil, err
 	}
@@ -141,8 +141,8 @@ func (t *Tables) Load(ctx context.Context) ([]record.ID, error) {
 	return gone, nil
 }
 
-// known gives the records that have a row.
-func (t *Tables) known() map[record.ID]bool {
+// listedRecords returns the set of records that have a row.
+func (t *Tables) listedRecords() map[record.ID]bool {
 	known := map[record.ID]bool{}
 	for _, table := range t.tables() {
 		for _, id := range table.Having(nil) {
@@ -152,28 +152,28 @@ func (t *Tables) known() map[record.ID]bool {
 	return known
 }
 
-// Forget takes records out that are no more, and gives the kinds of those that had a row.
+// Remove deletes the rows of records that no longer exist, and returns the kind of each deleted row.
 func (t *Tables) Forget(ids ...record.ID) []string {
 	var kinds []string
 	for _, table := range t.tables() {
-		kinds = append(kinds, table.Forget(ids...)...)
+		kinds = append(kinds, table.Remove(ids...)...)
 	}
 	for _, id := range ids {
 		t.former.set(id, nil)
-		t.related.forget(id)
+		t.relations.remove(id)
 	}
 	return kinds
 }
 
-// sources works states out on all cores: reckoning when a ticket is due costs more than reading it.
-func (t *Tables) sources(states []*record.State) []Source {
+// buildSources builds the sources in parallel, because computing a ticket's SLA deadline costs more than reading the ticket.
+func (t *Tables) buildSources(states []*record.State) []Source {
 	sources := make([]Source, len(states))
-	onAllCores(len(states), func(i int) { sources[i] = t.source(states[i]) })
+	parallelFor(len(states), func(i int) { sources[i] = t.buildSource(states[i]) })
 	return sources
 }
 
-// onAllCores does n things that do not touch each other, and returns when all are done.
-func onAllCores(n int, do func(i int)) {
+// parallelFor calls do for 0 to n-1 on all cores and waits for the calls to finish. The calls must be independent.
+func parallelFor(n int, do func(i int)) {
 	cores := min(runtime.GOMAXPROCS(0), max(n, 1))
 	var all sync.WaitGroup
 	for core := range cores {
@@ -190,7 +190,7 @@ func onAllCores(n int, do func(i int)) {
 func (t *Tables) Refresh(states ...*record.State) {
 	sources := make([]Source, 0, len(states))
 	for _, state := range states {
-		sources = append(sources, t.source(state))
+		sources = append(sources, t.buildSource(state))
 	}
 	t.put(sources)
 }
@@ -200,12 +200,12 @@ func (t *Tables) put(sources []Source) {
 		table.Put(sources...)
 	}
 	t.former.put(sources)
-	t.related.put(t.defined.Load().kinds, sources)
+	t.relations.put(t.current.Load().kinds, sources)
 }
 
-func (t *Tables) source(state *record.State) Source {
+func (t *Tables) buildSource(state *record.State) Source {
 	conflicts := 0
-	if kind, known := t.defined.Load().kinds.Kind(state.Kind); known {
+	if kind, known := t.current.Load().kinds.Kind(state.Kind); known {
 		for _, definition := range kind.Contested(state) {
 			field := state.Fields[definition.Name]
 			conflicts += len(field.Conflicts())
@@ -218,7 +218,7 @@ func (t *Tables) source(state *record.State) Source {
 	return source
 }
 
-// Row gives the row of a record by id, whichever table holds it.
+// Row returns the row of a record, whichever table holds it.
 func (t *Tables) Row(id record.ID) (Row, bool) {
 	for _, table := range t.tables() {
 		if row, ok := table.Row(id); ok {
@@ -228,7 +228,7 @@ func (t *Tables) Row(id record.ID) (Row, bool) {
 	return Row{}, false
 }
 
-// Newest gives the records that changed last, over all tables but those of some kinds, newest first.
+// Newest returns the most recently changed records, newest first. It skips the tables that hold one of the kinds in without.
 func (t *Tables) Newest(count int, without ...string) []Row {
 	var rows []Row
 	for _, table := range t.tables() {
@@ -244,7 +244,7 @@ func (t *Tables) Newest(count int, without ...string) []Row {
 	return rows[:min(count, len(rows))]
 }
 
-// Len counts the rows of all tables.
+// Len returns the number of rows in all tables.
 func (t *Tables) Len() int {
 	all := 0
 	for _, table := range t.tables() {
@@ -253,7 +253,7 @@ func (t *Tables) Len() int {
 	return all
 }
 
-// Having gives the records of all kinds that have at least one of the keys in a facet that every table has.
+// Matching returns the records of all kinds that have at least one of the keys in a facet. Every table must have that facet.
 func (t *Tables) Having(facet string, keys ...string) []record.ID {
 	var ids []record.ID
 	for _, table := range t.tables() {
@@ -262,10 +262,10 @@ func (t *Tables) Having(facet string, keys ...string) []record.ID {
 	return ids
 }
 
-// Pointing gives the records of all kinds that hold a link to one.
+// LinkingTo returns the records of all kinds that store a link to the given record.
 func (t *Tables) Pointing(id record.ID) []record.ID { return t.Naming(record.FieldLinks, id) }
 
-// Naming gives the records of all kinds that have another one in a field that lists can be filtered by.
+// ReferringTo returns the records of all kinds that refer to the given record in a filterable field.
 func (t *Tables) Naming(field string, id record.ID) []record.ID {
 	var ids []record.ID
 	for _, table := range t.tables() {
@@ -276,11 +276,11 @@ func (t *Tables) Naming(field string, id record.ID) []record.ID {
 	return ids
 }
 
-// Counts gives how many records there are of each kind.
+// Counts returns the number of records of each kind.
 func (t *Tables) Counts() map[string]int {
 	counts := map[string]int{}
 	for _, table := range t.tables() {
-		for kind, count := range table.counted() {
+		for kind, count := range table.countByKind() {
 			counts[kind] = count
 		}
 	}

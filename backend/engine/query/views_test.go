@@ -19,7 +19,7 @@ var visits = record.Catalogue{{Name: "visit", Title: "title", Fields: []record.D
 
 func march(day int) clock.Stamp { return clock.At(time.Date(2026, 3, day, 9, 0, 0, 0, time.UTC)) }
 
-// visitTable has the visits a to e: planned on days 1 to 4, and e on none.
+// visitTable returns the visits a to e. The first four are planned on days 1 to 4, and e has no date.
 func visitTable() *query.Table {
 	table := query.NewTable(query.SpecFor(visits, phase), visits)
 	for i, status := range []string{"new", "done", "new", "done", "new"} {
@@ -149,7 +149,7 @@ func TestNumbersSortAndCut(t *testing.T) {
 	}
 }
 
-// An impact or "major" is chosen from a few words, so its list can be cut by it although no definition says so.
+// Choices and flags, such as impact and "major", can be filtered by even if their definition does not ask for it.
 func TestListsAreFilteredByWhateverPeopleChoose(t *testing.T) {
 	kinds := record.Catalogue{{Name: "fault", Title: "title", Fields: []record.Definition{
 		{Name: "title", Rule: record.RuleRegister, Type: record.TypeText},

@@ -18,7 +18,7 @@ func BenchmarkSearchEncrypted(b *testing.B) { benchmark(b, folderKey) }
 
 const benchmarkTickets = 100_000
 
-// ticketDocuments gives tickets as the program hands them over.
+// ticketDocuments returns documents like those that the program builds for tickets.
 func ticketDocuments(count int) []search.Document {
 	documents := make([]search.Document, count)
 	for n := range documents {
@@ -66,11 +66,11 @@ func benchmark(b *testing.B, key []byte) {
 	b.ReportMetric(float64(took[len(took)/2].Microseconds())/1000, "p50-ms")
 	b.ReportMetric(float64(took[len(took)*99/100].Microseconds())/1000, "p99-ms")
 	b.ReportMetric(rate, "documents/s")
-	b.ReportMetric(allToTop(b, x), "all/top")
+	b.ReportMetric(allToTopRatio(b, x), "all/top")
 }
 
-// allToTop gives how many times as long it takes to find every ticket with a frequent word as the best 20.
-func allToTop(b *testing.B, x *search.Index) float64 {
+// allToTopRatio returns how many times longer it takes to find every ticket with a frequent word than to find the best 20.
+func allToTopRatio(b *testing.B, x *search.Index) float64 {
 	frequent := search.Request{Text: "printer", Limit: 20}
 	var all, top time.Duration
 	for range 20 {

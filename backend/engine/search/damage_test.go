@@ -6,8 +6,8 @@ import (
 	"testing"
 )
 
-// damage overwrites the index's own description.
-func damage(t *testing.T, dir string) {
+// damageManifest overwrites the manifest of an index.
+func damageManifest(t *testing.T, dir string) {
 	t.Helper()
 	if err := os.WriteFile(filepath.Join(dir, "contents"), []byte("{"), 0o600); err != nil {
 		t.Fatal(err)

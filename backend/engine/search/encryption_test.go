@@ -15,23 +15,23 @@ import (
 	"holdfast/backend/engine/search"
 )
 
-// folderKey is that of an encrypted data folder.
+// folderKey is the key of an encrypted data folder.
 var folderKey = bytes.Repeat([]byte{7}, 32)
 
-// Signs of what an index in the clear says: an id, a word, and its mark.
+// An unencrypted index reveals these markers: an id, a word and the checkpoint.
 const longWord = "zweitschluesselfussmattengeheimnis"
 
-func signsOf() map[string][]byte {
+func plaintextMarkers() map[string][]byte {
 	first := id(1)
 	return map[string][]byte{
 		"id":   first[:],
 		"word": []byte(longWord[4:]),
 		"mark": []byte(filledMark),
-	} // of a word, the lists leave out what the one before begins with as well
+	} // the lexicon omits the prefix that a term shares with the previous one
 }
 
-// said gives which signs stand in the files of a folder. Those that are removed meanwhile are looked at as far as they are there.
-func said(t *testing.T, dir string, signs map[string][]byte) []string {
+// findPlaintext returns the markers that occur in the files of a folder. It tolerates files that are removed meanwhile.
+func findPlaintext(t *testing.T, dir string, signs map[string][]byte) []string {
 	t.Helper()
 	found := map[string]bool{}
 	err := filepath.WalkDir(dir, func(name string, entry fs.DirEntry, err error) error {
@@ -66,8 +66,8 @@ func openWith(t testing.TB, dir string, key []byte) *search.Index {
 	return x
 }
 
-// note sets a mark and waits until it holds.
-func note(t testing.TB, x *search.Index, mark string) {
+// flushCheckpoint sets a checkpoint and waits until it is on disk.
+func flushCheckpoint(t testing.TB, x *search.Index, mark string) {
 	t.Helper()
 	x.SetMark(mark)
 	if err := x.Settle(t.Context()); err != nil || x.Mark() != mark {
@@ -75,7 +75,7 @@ func note(t testing.TB, x *search.Index, mark string) {
 	}
 }
 
-func shut(t *testing.T, x *search.Index) {
+func closeIndex(t *testing.T, x *search.Index) {
 	t.Helper()
 	if err := x.Close(); err != nil {
 		t.Fatal(err)
@@ -83,7 +83,7 @@ func shut(t *testing.T, x *search.Index) {
 }
 
 func TestAnEncryptedIndexSaysNothing(t *testing.T) {
-	signs := signsOf()
+	signs := plaintextMarkers()
 	for name, c := range map[string]struct {
 		key  []byte
 		says string
@@ -94,24 +94,24 @@ func TestAnEncryptedIndexSaysNothing(t *testing.T) {
 			all := documents()
 			all[0].Text += " " + longWord
 			look := func(when string) {
-				if got := strings.Join(said(t, dir, signs), " "); got != c.says {
+				if got := strings.Join(findPlaintext(t, dir, signs), " "); got != c.says {
 					t.Errorf("%s its files say %q, want %q", when, got, c.says)
 				}
 			}
 			x.Put(all...)
-			note(t, x, filledMark)
+			flushCheckpoint(t, x, filledMark)
 			look("while it is open")
 			x.Put(all[1:]...)
-			note(t, x, filledMark)
+			flushCheckpoint(t, x, filledMark)
 			if err := x.Purge(t.Context()); err != nil {
 				t.Fatal(err)
 			}
 			look("after a merge")
 			check(t, x)
-			shut(t, x)
+			closeIndex(t, x)
 			look("once it is closed")
 			x = openWith(t, dir, c.key)
-			defer shut(t, x)
+			defer closeIndex(t, x)
 			if x.Fresh() || x.Mark() != filledMark {
 				t.Error("it is made anew at the next start")
 			}
@@ -120,9 +120,9 @@ func TestAnEncryptedIndexSaysNothing(t *testing.T) {
 	}
 }
 
-// An index that was encrypted otherwise is made anew: one in the clear of an earlier version leaves nothing behind.
+// An index with another key is rebuilt, and an unencrypted index of an earlier version leaves nothing behind.
 func TestAnIndexOfAnotherKeyIsMadeAnew(t *testing.T) {
-	signs := signsOf()
+	signs := plaintextMarkers()
 	for name, keys := range map[string][2][]byte{
 		"in the clear before": {nil, folderKey}, "encrypted before": {folderKey, nil}, "another key": {folderKey, bytes.Repeat([]byte{8}, 32)},
 	} {
@@ -130,12 +130,12 @@ func TestAnIndexOfAnotherKeyIsMadeAnew(t *testing.T) {
 			dir := filepath.Join(t.TempDir(), "index")
 			x := openWith(t, dir, keys[0])
 			x.Put(documents()...)
-			note(t, x, filledMark)
-			shut(t, x)
+			flushCheckpoint(t, x, filledMark)
+			closeIndex(t, x)
 			x = openWith(t, dir, keys[1])
-			defer shut(t, x)
-			if !x.Fresh() || len(said(t, dir, signs)) > 0 {
-				t.Errorf("it is taken as it is, or something is left of it: %v", said(t, dir, signs))
+			defer closeIndex(t, x)
+			if !x.Fresh() || len(findPlaintext(t, dir, signs)) > 0 {
+				t.Errorf("it is taken as it is, or something is left of it: %v", findPlaintext(t, dir, signs))
 			}
 			x.Put(documents()...)
 			if err := x.Settle(t.Context()); err != nil {

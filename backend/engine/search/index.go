@@ -1,5 +1,6 @@
-// Package search answers full-text queries: numbers, provisional numbers, MAC and IP addresses, serials, phrases, beginnings of words, and words with one
-// typing error. The index is derived and disposable: it holds ids and words only. What is put is found at once, and reaches the disk a little later.
+// Package search is the full-text index. It finds record numbers, provisional numbers, MAC and IP addresses, serial numbers, phrases,
+// word prefixes and words with one typo. The index is derived and disposable, and holds only ids and terms. A document is searchable as
+// soon as it is added and reaches the disk a little later. DESIGN.md explains the structure.
 package search
 
 import (
@@ -16,195 +17,199 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Document is what is searched of one record.
+// Document is the searchable content of one record.
 type Document struct {
 	ID      record.ID
 	Kind    string
 	Title   string
-	Names   []string // numbers, provisional numbers, logins: a hit in them comes before all others
+	Names   []string // numbers, provisional numbers and logins; a match in them ranks highest
 	Text    string
-	Changed time.Time // of equally good hits the newest comes first
-	Done    bool      // settled, closed or retired: of hits that are about as good, others come first
-	Gone    bool      // archived: leaves the index
+	Changed time.Time // of equally good hits, the newest comes first
+	Done    bool      // resolved, closed or retired; ranks below open records that match about as well
+	Gone    bool      // archived; removes the record from the index
 }
 
-// Config says where the index lies and how it is fed.
+// Config configures Open.
 type Config struct {
-	Dir string // disposable; made anew when unreadable
-	Key []byte // of an encrypted data folder: the index is encrypted as well; nil keeps it in the clear
+	Dir string // disposable; the index is rebuilt if it is unreadable
+	Key []byte // the key of an encrypted data folder, which encrypts the index too; nil for no encryption
 	Log *slog.Logger
-	// SaveDelay is how long changes gather before they go to the disk; zero means 10 s. Many go sooner.
+	// SaveDelay is how long updates are collected before they are flushed; zero means 10 s. A full memtable is flushed sooner.
 	SaveDelay time.Duration
 }
 
-// Index is safe for concurrent use.
+// Index is a full-text index in one folder. It is safe for concurrent use.
 type Index struct {
-	config  Config
-	mu      sync.RWMutex
-	change  *sync.Cond // on mu: something reached the disk, or cannot
-	draft   *draft     // takes what is put
-	saving  *draft     // is on its way to the disk
-	older   []*shelf   // the oldest first
-	mark    string     // the newest that was set
-	filling bool       // Refill runs: no mark holds yet
-	stuck   bool       // the disk takes nothing
-	closed  bool
+	config      Config
+	mu          sync.RWMutex
+	flushed     *sync.Cond // on mu; signalled when a flush succeeds or fails
+	active      *memtable  // receives new documents
+	flushing    *memtable  // is being written to disk; nil if none is
+	segments    []*segment // oldest first
+	checkpoint  string     // the newest that was set
+	rebuilding  bool       // Rebuild is running or has failed, so no checkpoint is valid
+	flushFailed bool       // the last flush failed
+	closed      bool
 
-	kept      atomic.Pointer[contents] // what the disk says
-	fresh     atomic.Bool
-	anew      chan struct{}
-	wake      chan struct{} // there is something to save
-	hurry     chan struct{} // it does not wait for more
-	grown     chan struct{} // there is a shelf more
-	stop      context.CancelFunc
-	work      sync.WaitGroup
-	number    uint64     // of the newest shelf
-	filing    sync.Mutex // held while the contents change on disk; taken before mu
-	refilling sync.Mutex // held by Refill; taken before the others
-	joining   sync.Mutex // held while shelves are joined; taken before filing
+	stored            atomic.Pointer[manifest] // the manifest on disk
+	wasReset          atomic.Bool
+	resets            chan struct{}
+	flushWanted       chan struct{} // there is something to flush
+	flushNow          chan struct{} // flush without waiting for SaveDelay
+	mergeWanted       chan struct{} // a segment was added
+	stop              context.CancelFunc
+	workers           sync.WaitGroup
+	lastSegmentNumber uint64     // the number of the newest segment
+	manifestMu        sync.Mutex // held while the manifest is replaced; taken before mu
+	rebuildMu         sync.Mutex // held by Rebuild; taken before all other locks
+	mergeMu           sync.Mutex // held while segments are merged; taken before manifestMu
 }
 
-// Open opens the index, or makes an empty one: Fresh tells, and then every record has to be put in again. It is read in the background; who searches before
-// that waits.
+// Open opens the index or creates an empty one. If WasReset then reports true, the caller must index every record again. Segments are
+// loaded in the background, and searches wait until that is done.
 func Open(c Config) (*Index, error) {
 	if c.SaveDelay == 0 {
 		c.SaveDelay = 10 * time.Second
 	}
-	kept, err := openContents(&c)
+	kept, err := openManifest(&c)
 	if err != nil {
 		return nil, err
 	}
 	ctx, stop := context.WithCancel(context.Background())
 	x := &Index{
-		config: c, draft: newDraft(), mark: string(kept.Mark), stop: stop,
-		anew: make(chan struct{}, 1), wake: make(chan struct{}, 1), hurry: make(chan struct{}, 1), grown: make(chan struct{}, 1),
+		config: c, active: newMemtable(), checkpoint: string(kept.Checkpoint), stop: stop,
+		resets: make(chan struct{}, 1), flushWanted: make(chan struct{}, 1), flushNow: make(chan struct{}, 1), mergeWanted: make(chan struct{}, 1),
 	}
-	x.change = sync.NewCond(&x.mu)
-	x.kept.Store(kept)
-	x.fresh.Store(len(kept.Shelves) == 0 && len(kept.Mark) == 0)
+	x.flushed = sync.NewCond(&x.mu)
+	x.stored.Store(kept)
+	x.wasReset.Store(len(kept.Segments) == 0 && len(kept.Checkpoint) == 0)
 	x.mu.Lock()
-	x.work.Go(func() {
-		x.load(kept)
-		x.work.Go(func() { x.saveAll(ctx) })
-		x.work.Go(func() { x.joinAll(ctx) })
-		x.checkLater(ctx)
+	x.workers.Go(func() {
+		x.loadSegments(kept)
+		x.workers.Go(func() { x.runFlusher(ctx) })
+		x.workers.Go(func() { x.runMerger(ctx) })
+		x.checkAfterDelay(ctx)
 	})
 	return x, nil
 }
 
-// Fresh reports whether the index was made empty by Open, or since.
-func (x *Index) Fresh() bool { return x.fresh.Load() }
+// WasReset reports whether the index was empty at Open or has been emptied since.
+func (x *Index) Fresh() bool { return x.wasReset.Load() }
 
-// Anew tells each time that the index was found damaged after Open and begun anew, empty: every record has to be put in again.
-func (x *Index) Anew() <-chan struct{} { return x.anew }
+// Resets receives a value whenever the index was found damaged after Open and was emptied. The caller must then index every record
+// again.
+func (x *Index) Anew() <-chan struct{} { return x.resets }
 
-// Mark gives the last mark that reached the disk: all that was put before it was set is there. It holds after a crash too.
-func (x *Index) Mark() string { return string(x.kept.Load().Mark) }
+// Checkpoint returns the last checkpoint that reached the disk. Everything added before it was set is stored and survives a crash.
+func (x *Index) Mark() string { return string(x.stored.Load().Checkpoint) }
 
-// SetMark notes how far the index has come with what was put so far. It waits for nothing: Mark gives the mark once all of that is on disk.
+// SetCheckpoint records how far the caller has got with the documents added so far. It does not wait: Checkpoint returns the new value
+// once those documents are on disk.
 func (x *Index) SetMark(mark string) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	if len(x.anew) == 0 { // otherwise the caller does not know yet that all has to be put again
-		x.mark = mark
-		signal(x.wake)
+	if len(x.resets) == 0 { // otherwise the caller has not yet learned that the index was reset
+		x.checkpoint = mark
+		signal(x.flushWanted)
 	}
 }
 
-// together is how many documents are taken in while searches wait.
-const together = 32
+// putBatch is the number of documents that are added under one lock, while searches wait.
+const putBatch = 32
 
-// Put makes documents findable. It waits only while more come than the disk takes.
+// Put makes documents searchable. It blocks only while documents arrive faster than they can be flushed.
 func (x *Index) Put(documents ...Document) {
 	for len(documents) > 0 {
-		n := min(len(documents), together)
+		n := min(len(documents), putBatch)
 		x.put(documents[:n])
 		documents = documents[n:]
 	}
-	signal(x.wake)
+	signal(x.flushWanted)
 }
 
 func (x *Index) put(documents []Document) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	x.makeRoom()
+	x.applyBackpressure()
 	older := x.parts()[1:]
 	for i := range documents {
 		for _, p := range older {
-			p.all().forget(documents[i].ID)
+			p.documents().deleteRecord(documents[i].ID)
 		}
-		x.draft.put(&documents[i])
+		x.active.put(&documents[i])
 	}
 }
 
-// makeRoom has a full draft saved, and waits while the disk is far behind. mu is held.
-func (x *Index) makeRoom() {
-	for x.draft.size >= draftWords && !x.closed {
-		signal(x.wake)
-		signal(x.hurry)
-		if x.saving == nil {
-			x.turnOver()
+// applyBackpressure requests a flush of a full memtable, and waits while flushing is far behind. The caller holds mu.
+func (x *Index) applyBackpressure() {
+	for x.active.size >= flushWords && !x.closed {
+		signal(x.flushWanted)
+		signal(x.flushNow)
+		if x.flushing == nil {
+			x.rotateMemtable()
 		}
-		if x.draft.size < draftsBehind*draftWords || x.stuck {
+		if x.active.size < maxBacklogFactor*flushWords || x.flushFailed {
 			return
 		}
-		x.change.Wait()
+		x.flushed.Wait()
 	}
 }
 
-// Refill has the index made anew of all records, which every hands to put as they were at one instant after the call. Put may be called meanwhile: what it is
-// given is newer. The mark, or one that is set meanwhile, holds once every has returned without an error.
-func (x *Index) Refill(mark string, every func(put func(documents ...Document)) error) error {
-	x.refilling.Lock()
-	defer x.refilling.Unlock()
-	if err := x.startFilling(mark); err != nil {
+// Rebuild empties the index and refills it. source must pass every record to put, as of one instant after the call. Put may be called
+// meanwhile, and its documents take precedence. The checkpoint, or one that is set meanwhile, becomes valid once source has returned
+// without an error.
+func (x *Index) Refill(mark string, source func(put func(documents ...Document)) error) error {
+	x.rebuildMu.Lock()
+	defer x.rebuildMu.Unlock()
+	if err := x.startRebuild(mark); err != nil {
 		return err
 	}
-	err := every(func(documents ...Document) {
-		for some := range slices.Chunk(documents, together) {
-			x.fill(some)
+	err := source(func(documents ...Document) {
+		for batch := range slices.Chunk(documents, putBatch) {
+			x.putIfAbsent(batch)
 		}
 	})
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	x.filling = err != nil
-	signal(x.wake)
+	x.rebuilding = err != nil
+	signal(x.flushWanted)
 	return err
 }
 
-// fill takes in what was not put since.
-func (x *Index) fill(documents []Document) {
+// putIfAbsent adds the documents of those records that have not been indexed since the rebuild began.
+func (x *Index) putIfAbsent(documents []Document) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	x.makeRoom()
+	x.applyBackpressure()
 	parts := x.parts()
 	for i := range documents {
-		if !slices.ContainsFunc(parts, func(p part) bool { return p.all().has(documents[i].ID) }) {
-			x.draft.put(&documents[i])
+		if !slices.ContainsFunc(parts, func(p part) bool { return p.documents().has(documents[i].ID) }) {
+			x.active.put(&documents[i])
 		}
 	}
 }
 
-// Behind gives how many documents are not on disk yet.
-func (x *Index) Behind() int {
+// Unflushed returns the number of documents that are not on disk yet.
+func (x *Index) Unflushed() int {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
-	behind := len(x.draft.ids)
-	if x.saving != nil {
-		behind += len(x.saving.ids)
+	behind := len(x.active.ids)
+	if x.flushing != nil {
+		behind += len(x.flushing.ids)
 	}
 	return behind
 }
 
-// fewHits is below how many exact hits typing errors are considered.
+// fewHits is the number of exact hits below which typos are also considered.
 const fewHits = 5
 
-// Search finds records that have every word of the text: whole, as the beginning of a word, or, when that finds little, with one typing error.
+// Search returns the best records that contain every word of the text, as a whole word or as a prefix. If that finds few, it adds
+// records that match with one typo.
 func (x *Index) Search(ctx context.Context, q Request) ([]Hit, error) {
 	if q.Limit < 1 {
 		return nil, nil
 	}
-	all, err := x.search(ctx, q, (*best).sort)
+	all, err := x.search(ctx, q, (*topHits).sort)
 	hits := make([]Hit, len(all))
 	for i, f := range all {
 		hits[i] = Hit{f.id, float64(f.score)}
@@ -212,10 +217,10 @@ func (x *Index) Search(ctx context.Context, q Request) ([]Hit, error) {
 	return hits, err
 }
 
-// All gives every record that Search finds, however many there are, in no order. The limit of the request does not count.
+// All returns every record that Search would find, in no particular order. It ignores the request's limit.
 func (x *Index) All(ctx context.Context, q Request) ([]record.ID, error) {
 	q.Limit = math.MaxInt32
-	all, err := x.search(ctx, q, func(b *best) []found { return b.kept })
+	all, err := x.search(ctx, q, func(b *topHits) []scoredHit { return b.hits })
 	ids := make([]record.ID, len(all))
 	for i := range all {
 		ids[i] = all[i].id
@@ -223,28 +228,29 @@ func (x *Index) All(ctx context.Context, q Request) ([]record.ID, error) {
 	return ids, err
 }
 
-// search looks for what was typed, and for what was meant where that finds little. ends gives what was found in the order that is needed.
-func (x *Index) search(ctx context.Context, q Request, ends func(*best) []found) ([]found, error) {
-	demands := parse(q.Text)
-	if len(demands) == 0 {
+// search runs the exact query, and appends the hits of the typo-tolerant one if the first finds few. collect extracts the hits in the
+// order that the caller needs.
+func (x *Index) search(ctx context.Context, q Request, collect func(*topHits) []scoredHit) ([]scoredHit, error) {
+	clauses := parseQuery(q.Text)
+	if len(clauses) == 0 {
 		return nil, nil
 	}
-	hits, err := x.find(ctx, demands, q, false, ends)
-	if errors.Is(err, errDamaged) { // it is empty now, but for what was put last
-		hits, err = x.find(ctx, demands, q, false, ends)
+	hits, err := x.runQuery(ctx, clauses, q, false, collect)
+	if errors.Is(err, errDamaged) { // the index has been reset and holds only the newest documents
+		hits, err = x.runQuery(ctx, clauses, q, false, collect)
 	}
 	if err != nil || q.Exact || len(hits) >= min(q.Limit, fewHits) {
-		return hits, unable(err)
+		return hits, wrapSearchError(err)
 	}
-	loose, err := x.find(ctx, demands, q, true, ends)
+	fuzzy, err := x.runQuery(ctx, clauses, q, true, collect)
 	if err != nil {
-		return nil, unable(err)
+		return nil, wrapSearchError(err)
 	}
 	exact := map[record.ID]bool{}
 	for _, hit := range hits {
 		exact[hit.id] = true
 	}
-	for _, hit := range loose {
+	for _, hit := range fuzzy {
 		if len(hits) < q.Limit && !exact[hit.id] {
 			hits = append(hits, hit)
 		}
@@ -252,53 +258,55 @@ func (x *Index) search(ctx context.Context, q Request, ends func(*best) []found)
 	return hits, nil
 }
 
-func unable(err error) error {
+// wrapSearchError turns an error into an Unavailable fault with a message for users. It returns nil for nil.
+func wrapSearchError(err error) error {
 	if err == nil {
 		return nil
 	}
 	return fault.Wrap(err, fault.Unavailable, "search.Search", "The search could not be carried out. Try again in a moment; your records are not affected.")
 }
 
-// find gives the best hits of all parts. Where one is damaged, the index is begun anew.
-func (x *Index) find(ctx context.Context, demands []demand, q Request, typos bool, ends func(*best) []found) ([]found, error) {
-	top := best{limit: q.Limit}
-	if bad, err := x.matchAll(ctx, demands, q.Kinds, typos, &top); err != nil {
+// runQuery returns the best hits of all parts. If a part is damaged, it resets the index and returns the error.
+func (x *Index) runQuery(ctx context.Context, clauses []clause, q Request, typos bool, collect func(*topHits) []scoredHit) ([]scoredHit, error) {
+	top := topHits{limit: q.Limit}
+	if bad, err := x.matchAll(ctx, clauses, q.Kinds, typos, &top); err != nil {
 		if errors.Is(err, errDamaged) {
-			x.beginAnew(bad, err)
+			x.resetIfCurrent(bad, err)
 		}
 		return nil, err
 	}
-	return ends(&top), nil
+	return collect(&top), nil
 }
 
-// matchAll looks in one part after the other, and gives the one that cannot be read.
-func (x *Index) matchAll(ctx context.Context, demands []demand, kinds []string, typos bool, to *best) (part, error) {
+// matchAll searches each part in turn. On an error it also returns the part that was being searched.
+func (x *Index) matchAll(ctx context.Context, clauses []clause, kinds []string, typos bool, to *topHits) (part, error) {
 	m := matchers.Get().(*matcher)
 	defer matchers.Put(m)
 	x.mu.RLock()
 	defer x.mu.RUnlock()
 	parts := x.parts()
-	demands = named(parts, demands)
+	clauses = resolveCompounds(parts, clauses)
 	for _, p := range parts {
-		if err := errors.Join(ctx.Err(), m.match(p, demands, kinds, typos, to)); err != nil {
+		if err := errors.Join(ctx.Err(), m.match(p, clauses, kinds, typos, to)); err != nil {
 			return p, err
 		}
 	}
 	return nil, nil
 }
 
-// parts gives all parts, the newest first.
+// parts returns all parts, newest first.
 func (x *Index) parts() []part {
-	parts := []part{x.draft}
-	if x.saving != nil {
-		parts = append(parts, x.saving)
+	parts := []part{x.active}
+	if x.flushing != nil {
+		parts = append(parts, x.flushing)
 	}
-	for i := len(x.older) - 1; i >= 0; i-- {
-		parts = append(parts, x.older[i])
+	for i := len(x.segments) - 1; i >= 0; i-- {
+		parts = append(parts, x.segments[i])
 	}
 	return parts
 }
 
+// signal sends on a channel without blocking.
 func signal(to chan struct{}) {
 	select {
 	case to <- struct{}{}:

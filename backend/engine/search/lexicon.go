@@ -7,32 +7,33 @@ import (
 	"sort"
 )
 
-// lexicon has the words of a shelf in their order, in blocks of blockWords. A word is written as how much it shares with the one before, its rest, and the
-// lengths of its postings.
+// lexicon holds the sorted terms of a segment, front-coded in blocks of termsPerBlock. Each term is stored as the length of the prefix
+// that it shares with the previous one, its suffix, and the lengths of its postings.
 type lexicon struct {
 	packed []byte
 	blocks []block
 }
 
-// block is where a block of words begins, and the postings of its first.
+// block locates a block of terms and the postings of its first term.
 type block struct {
-	at       uint32 // in packed
+	offset   uint32 // offset in packed
 	postings int64
 }
 
-const blockWords = 16
+const termsPerBlock = 16
 
-// lexiconWriter packs words, which come in their order.
+// lexiconWriter builds a lexicon from terms that are added in sorted order.
 type lexiconWriter struct {
 	lexicon
-	last  string
-	words int
-	size  int64 // of the postings so far
+	last      string
+	termCount int
+	size      int64 // total size of the postings so far
 }
 
-func (w *lexiconWriter) add(word string, docs, places int) {
+// add appends a term. docs and positions are the sizes of its two posting lists in bytes.
+func (w *lexiconWriter) add(word string, docs, positions int) {
 	shared := 0
-	if w.words%blockWords == 0 {
+	if w.termCount%termsPerBlock == 0 {
 		w.blocks = append(w.blocks, block{uint32(len(w.packed)), w.size})
 	} else {
 		for shared < min(len(word), len(w.last)) && word[shared] == w.last[shared] {
@@ -41,90 +42,90 @@ func (w *lexiconWriter) add(word string, docs, places int) {
 	}
 	w.packed = append(w.packed, byte(shared), byte(len(word)-shared))
 	w.packed = append(w.packed, word[shared:]...)
-	w.packed = appendNumber(appendNumber(w.packed, uint32(docs)), uint32(places))
+	w.packed = appendVarint(appendVarint(w.packed, uint32(docs)), uint32(positions))
 	w.last = word
-	w.words++
-	w.size += int64(docs + places)
+	w.termCount++
+	w.size += int64(docs + positions)
 }
 
-// reading is a place in a lexicon.
-type reading struct {
-	rest []byte // of the packed words
-	word []byte
-	at   int64 // postings of the next word
+// lexiconCursor iterates over the terms of a lexicon.
+type lexiconCursor struct {
+	rest           []byte // the packed terms not read yet
+	term           []byte
+	postingsOffset int64 // offset of the next term's postings
 }
 
-func (l *lexicon) from(b int) reading {
-	return reading{rest: l.packed[l.blocks[b].at:], at: l.blocks[b].postings}
+func (l *lexicon) cursorAt(b int) lexiconCursor {
+	return lexiconCursor{rest: l.packed[l.blocks[b].offset:], postingsOffset: l.blocks[b].postings}
 }
 
-// next gives the word at hand and goes on; false: there is none, or nothing that can be read.
-func (r *reading) next() (e entry, ok bool) {
+// next advances to the next term and returns where its postings are. It returns false at the end, or if the data is malformed.
+func (r *lexiconCursor) next() (e postingsRef, ok bool) {
 	if len(r.rest) < 2 {
-		return entry{}, false
+		return postingsRef{}, false
 	}
-	shared, own := int(r.rest[0]), int(r.rest[1])
-	if shared > len(r.word) || shared+own > maxWordBytes || 2+own > len(r.rest) {
-		return entry{}, false
+	shared, suffix := int(r.rest[0]), int(r.rest[1])
+	if shared > len(r.term) || shared+suffix > maxWordBytes || 2+suffix > len(r.rest) {
+		return postingsRef{}, false
 	}
-	r.word = append(r.word[:shared], r.rest[2:2+own]...)
-	r.rest = r.rest[2+own:]
-	docs, n := number(r.rest)
-	places, m := number(r.rest[n:])
+	r.term = append(r.term[:shared], r.rest[2:2+suffix]...)
+	r.rest = r.rest[2+suffix:]
+	docs, n := readVarint(r.rest)
+	positions, m := readVarint(r.rest[n:])
 	if n == 0 || m == 0 {
-		return entry{}, false
+		return postingsRef{}, false
 	}
-	e = entry{r.at, int(docs), int(places)}
-	r.rest, r.at = r.rest[n+m:], r.at+int64(docs)+int64(places)
+	e = postingsRef{r.postingsOffset, int(docs), int(positions)}
+	r.rest, r.postingsOffset = r.rest[n+m:], r.postingsOffset+int64(docs)+int64(positions)
 	return e, true
 }
 
-// blockOf gives the last block whose first word is not behind a word.
-func (l *lexicon) blockOf(word string) int {
+// findBlock returns the last block whose first term does not sort after the given term.
+func (l *lexicon) findBlock(word string) int {
 	after := sort.Search(len(l.blocks), func(b int) bool {
-		first := l.packed[l.blocks[b].at:]
+		first := l.packed[l.blocks[b].offset:]
 		return len(first) < 2 || string(first[2:min(2+int(first[1]), len(first))]) > word
 	})
 	return max(after-1, 0)
 }
 
-// begins implements part.
-func (l *lexicon) begins(prefix string) iter.Seq2[[]byte, entry] {
-	return func(yield func([]byte, entry) bool) {
+// termsWithPrefix implements part.
+func (l *lexicon) termsWithPrefix(prefix string) iter.Seq2[[]byte, postingsRef] {
+	return func(yield func([]byte, postingsRef) bool) {
 		if len(l.blocks) == 0 {
 			return
 		}
-		r := l.from(l.blockOf(prefix))
+		r := l.cursorAt(l.findBlock(prefix))
 		for e, ok := r.next(); ok; e, ok = r.next() {
-			if string(r.word) < prefix {
+			if string(r.term) < prefix {
 				continue
 			}
-			if !bytes.HasPrefix(r.word, []byte(prefix)) || !yield(r.word, e) {
+			if !bytes.HasPrefix(r.term, []byte(prefix)) || !yield(r.term, e) {
 				return
 			}
 		}
 	}
 }
 
-// whole implements part.
-func (l *lexicon) whole(word string) (entry, bool) {
+// lookup implements part.
+func (l *lexicon) lookup(word string) (postingsRef, bool) {
 	if len(l.blocks) == 0 {
-		return entry{}, false
+		return postingsRef{}, false
 	}
-	r := l.from(l.blockOf(word))
-	for e, ok := r.next(); ok && string(r.word) <= word; e, ok = r.next() {
-		if string(r.word) == word {
+	r := l.cursorAt(l.findBlock(word))
+	for e, ok := r.next(); ok && string(r.term) <= word; e, ok = r.next() {
+		if string(r.term) == word {
 			return e, true
 		}
 	}
-	return entry{}, false
+	return postingsRef{}, false
 }
 
-// encodeBlocks gives the blocks as they lie on disk.
+// encodeBlocks returns the stored form of the block index.
 func encodeBlocks(blocks []block) []byte {
 	raw := make([]byte, 0, len(blocks)*blockBytes)
 	for _, b := range blocks {
-		raw = binary.LittleEndian.AppendUint64(binary.LittleEndian.AppendUint32(raw, b.at), uint64(b.postings))
+		raw = binary.LittleEndian.AppendUint64(binary.LittleEndian.AppendUint32(raw, b.offset), uint64(b.postings))
 	}
 	return raw
 }
@@ -138,7 +139,7 @@ func decodeBlocks(raw []byte, packed int) ([]block, error) {
 	blocks := make([]block, 0, len(raw)/blockBytes)
 	for ; len(raw) > 0; raw = raw[blockBytes:] {
 		b := block{binary.LittleEndian.Uint32(raw), int64(binary.LittleEndian.Uint64(raw[4:]))}
-		if int(b.at) >= packed {
+		if int(b.offset) >= packed {
 			return nil, errDamaged
 		}
 		blocks = append(blocks, b)

@@ -6,49 +6,50 @@ import (
 	"sync"
 )
 
-// What a word counts: by its class, when a word only begins with it and when it is the whole word. One with a typing error counts half of a beginning.
+// The score of a match by the term's class: for a prefix, a whole word, and a word with a typo, which scores half of a prefix.
 var (
-	whenBegun = [...]uint32{inText: 2, oftenText: 3, inTitle: 4, inNames: 6}
-	whenWhole = [...]uint32{inText: 8, oftenText: 9, inTitle: 12, inNames: 22}
-	whenErred = [...]uint32{inText: 1, oftenText: 1, inTitle: 2, inNames: 3}
+	prefixScores    = [...]uint32{inText: 2, inTextRepeatedly: 3, inTitle: 4, inNames: 6}
+	wholeWordScores = [...]uint32{inText: 8, inTextRepeatedly: 9, inTitle: 12, inNames: 22}
+	typoScores      = [...]uint32{inText: 1, inTextRepeatedly: 1, inTitle: 2, inNames: 3}
 )
 
-// titleBonus is for a document whose title is what was asked for, and nothing else.
+// titleBonus is added when the title consists of exactly the query's words.
 const titleBonus = 8
 
-// openBonus is for what somebody may still have to do with: an open ticket that speaks of printers comes before a closed one about them. A number means its
-// record, open or not.
+// openBonus favours records that may still need work: an open ticket that mentions printers ranks above a closed one about them. It
+// does not apply to a search for a number.
 const openBonus = 5
 
-// matcher finds the documents of one part that meet all demands. It goes through the postings of one demand after the other. Its memory serves many searches.
+// matcher finds the documents of one part that match all clauses, processing the postings of one clause at a time. Its buffers are
+// reused across searches.
 type matcher struct {
 	part
-	typos bool
-	round uint8    // the demand at hand, from 0
-	met   []uint8  // by document: how many demands it meets
-	score []uint32 // by document
-	title []uint8  // by document: how many demands its title meets
-	hits  []uint32 // documents that meet the demand at hand and those before
-	raw   []byte
-	docs  []uint32
-	phrase
+	typos        bool
+	clauseIndex  uint8    // index of the current clause
+	matched      []uint8  // by document: the number of clauses that it matches
+	score        []uint32 // by document
+	titleMatches []uint8  // by document: the number of clauses that its title matches
+	hits         []uint32 // the documents that match the current clause and all earlier ones
+	raw          []byte
+	docs         []uint32
+	phraseState
 }
 
 var matchers = sync.Pool{New: func() any { return new(matcher) }}
 
-// match adds the best documents of a part.
-func (m *matcher) match(p part, demands []demand, kinds []string, typos bool, to *best) error {
-	all := p.all()
+// match adds the matching documents of one part to the top hits.
+func (m *matcher) match(p part, clauses []clause, kinds []string, typos bool, to *topHits) error {
+	all := p.documents()
 	m.part, m.typos = p, typos
-	defer func() { m.part = nil }() // it may be gone before the next search
-	m.met = cleared(m.met, len(all.ids))
-	m.score = cleared(m.score, len(all.ids))
-	m.title = cleared(m.title, len(all.ids))
+	defer func() { m.part = nil }() // the part may be removed before the next search
+	m.matched = zeroed(m.matched, len(all.ids))
+	m.score = zeroed(m.score, len(all.ids))
+	m.titleMatches = zeroed(m.titleMatches, len(all.ids))
 	words := 0
-	for i, d := range demands {
-		m.round, m.hits = uint8(i), m.hits[:0]
+	for i, d := range clauses {
+		m.clauseIndex, m.hits = uint8(i), m.hits[:0]
 		words += len(d.words)
-		if err := m.meet(d); err != nil {
+		if err := m.matchClause(d); err != nil {
 			return err
 		}
 		if len(m.hits) == 0 {
@@ -56,53 +57,55 @@ func (m *matcher) match(p part, demands []demand, kinds []string, typos bool, to
 		}
 	}
 	bonus := uint32(openBonus)
-	if isNumber(demands) {
+	if isNumberQuery(clauses) {
 		bonus = 0
 	}
 	wanted := wantedKinds(all.kinds, kinds)
-	for _, doc := range slices.Backward(m.hits) { // the newest are mostly last: then few of the others need a closer look
-		f := all.facts[doc]
-		if all.dead[doc] || !wanted[f.kind] {
+	for _, doc := range slices.Backward(m.hits) { // the newest are mostly last, and starting with them excludes most others early
+		f := all.infos[doc]
+		if all.deleted[doc] || !wanted[f.kind] {
 			continue
 		}
 		score := m.score[doc]
-		if int(m.title[doc]) == len(demands) && int(f.title) == words {
+		if int(m.titleMatches[doc]) == len(clauses) && int(f.titleWords) == words {
 			score += titleBonus
 		}
 		if !f.done {
 			score += bonus
 		}
-		if !to.misses(score, f.changed) {
-			to.add(found{all.ids[doc], score, f.changed})
+		if !to.excludes(score, f.changed) {
+			to.add(scoredHit{all.ids[doc], score, f.changed})
 		}
 	}
 	return nil
 }
 
-// isNumber reports whether nothing but a number was typed.
-func isNumber(demands []demand) bool {
-	return len(demands) == 1 && len(demands[0].words) == 1 && strings.Trim(demands[0].words[0][0], "0123456789") == ""
+// isNumberQuery reports whether the query consists of a single number.
+func isNumberQuery(clauses []clause) bool {
+	return len(clauses) == 1 && len(clauses[0].words) == 1 && strings.Trim(clauses[0].words[0][0], "0123456789") == ""
 }
 
-// named notes which names the index has. They take no phrase, whose words may be in every document.
-func named(parts []part, demands []demand) []demand {
-	known := func(d demand) bool {
+// resolveCompounds returns a copy of the clauses in which those whose compound exists in the index are marked. They need no phrase
+// search, which would be slow because their words may occur in every document.
+func resolveCompounds(parts []part, clauses []clause) []clause {
+	known := func(d clause) bool {
 		return slices.ContainsFunc(parts, func(p part) bool {
-			for range p.begins(d.name) {
+			for range p.termsWithPrefix(d.compound) {
 				return true
 			}
-			_, there := p.whole(d.joined)
-			return there
+			_, found := p.lookup(d.unhyphenated)
+			return found
 		})
 	}
-	demands = slices.Clone(demands)
-	for i, d := range demands {
-		demands[i].named = d.name != "" && known(d)
+	clauses = slices.Clone(clauses)
+	for i, d := range clauses {
+		clauses[i].useCompound = d.compound != "" && known(d)
 	}
-	return demands
+	return clauses
 }
 
-func cleared[T uint8 | uint32](memory []T, size int) []T {
+// zeroed returns a zeroed slice of the given size, reusing memory if it is large enough.
+func zeroed[T uint8 | uint32](memory []T, size int) []T {
 	if cap(memory) < size {
 		return make([]T, size)
 	}
@@ -111,56 +114,58 @@ func cleared[T uint8 | uint32](memory []T, size int) []T {
 	return memory
 }
 
+// wantedKinds returns, by kind number, whether a search includes that kind. An empty wanted list includes all.
 func wantedKinds(known, wanted []string) []bool {
-	are := make([]bool, len(known))
+	included := make([]bool, len(known))
 	for n, kind := range known {
-		are[n] = n != archived && (len(wanted) == 0 || slices.Contains(wanted, kind))
+		included[n] = n != tombstoneKind && (len(wanted) == 0 || slices.Contains(wanted, kind))
 	}
-	return are
+	return included
 }
 
-// meet finds what meets one demand.
-func (m *matcher) meet(d demand) error {
+// matchClause scores the documents that match one clause.
+func (m *matcher) matchClause(d clause) error {
 	switch {
-	case d.named:
-		if err := m.meetWord(spellings{d.name}, d.open); err != nil || d.joined == "" {
+	case d.useCompound:
+		if err := m.matchWord(spellings{d.compound}, d.allowPrefix); err != nil || d.unhyphenated == "" {
 			return err
 		}
-		return m.meetWord(spellings{d.joined}, false)
+		return m.matchWord(spellings{d.unhyphenated}, false)
 	case len(d.words) > 1:
-		return m.meetPhrase(d)
+		return m.matchPhrase(d)
 	default:
-		return m.meetWord(d.words[0], d.open)
+		return m.matchWord(d.words[0], d.allowPrefix)
 	}
 }
 
-// meetWord looks for whole words first, as a document counts for the first that it is found with.
-func (m *matcher) meetWord(word spellings, open bool) error {
+// matchWord scores the documents that contain a word. It tries whole words first, because only a document's first match counts.
+func (m *matcher) matchWord(word spellings, allowPrefix bool) error {
 	for _, spelling := range word {
-		if e, there := m.whole(spelling); there {
-			if err := m.hit(e, &whenWhole); err != nil {
+		if e, found := m.lookup(spelling); found {
+			if err := m.scorePostings(e, &wholeWordScores); err != nil {
 				return err
 			}
 		}
 	}
-	if !open {
+	if !allowPrefix {
 		return nil
 	}
 	for _, spelling := range word {
-		if err := m.begun(spelling); err != nil {
+		if err := m.matchPrefix(spelling); err != nil {
 			return err
 		}
 	}
-	if m.typos && mayErr(word[0]) {
-		return m.erred(word[0])
+	if m.typos && allowsTypo(word[0]) {
+		return m.matchWithTypo(word[0])
 	}
 	return nil
 }
 
-func (m *matcher) begun(word string) error {
-	for own, e := range m.begins(word) {
-		if len(own) > len(word) {
-			if err := m.hit(e, &whenBegun); err != nil {
+// matchPrefix scores the documents with a longer term that starts with word.
+func (m *matcher) matchPrefix(word string) error {
+	for term, e := range m.termsWithPrefix(word) {
+		if len(term) > len(word) {
+			if err := m.scorePostings(e, &prefixScores); err != nil {
 				return err
 			}
 		}
@@ -168,23 +173,23 @@ func (m *matcher) begun(word string) error {
 	return nil
 }
 
-// erred looks for a word with one typing error. One in its second half leaves the words that begin as it does; for one in the first half each word that may be
-// meant is looked up.
-func (m *matcher) erred(word string) error {
-	begin, meant := word[:len(word)/2], meantBy(word, len(word)/2)
-	if !isASCII(word) { // which letters there are is not known
-		begin, meant = "", nil
+// matchWithTypo scores the documents with a term that is one typo away from word. For a typo in the second half it scans the terms that
+// share the first half. For one in the first half it looks up every candidate.
+func (m *matcher) matchWithTypo(word string) error {
+	begin, variants := word[:len(word)/2], typoVariants(word, len(word)/2)
+	if !isASCII(word) { // the alphabet is unknown, so all terms are scanned
+		begin, variants = "", nil
 	}
-	for own, e := range m.begins(begin) {
-		if oneTypoApart(own, []byte(word)) {
-			if err := m.hit(e, &whenErred); err != nil {
+	for term, e := range m.termsWithPrefix(begin) {
+		if withinOneTypo(term, []byte(word)) {
+			if err := m.scorePostings(e, &typoScores); err != nil {
 				return err
 			}
 		}
 	}
-	for _, own := range meant {
-		if e, there := m.whole(own); there {
-			if err := m.hit(e, &whenErred); err != nil {
+	for _, term := range variants {
+		if e, found := m.lookup(term); found {
+			if err := m.scorePostings(e, &typoScores); err != nil {
 				return err
 			}
 		}
@@ -192,32 +197,33 @@ func (m *matcher) erred(word string) error {
 	return nil
 }
 
-// hit counts the documents of one word.
-func (m *matcher) hit(e entry, counts *[4]uint32) error {
-	if err := m.load(e); err != nil {
+// scorePostings scores the documents of one term that have matched all earlier clauses but not yet this one.
+func (m *matcher) scorePostings(e postingsRef, scores *[4]uint32) error {
+	if err := m.loadDocs(e); err != nil {
 		return err
 	}
 	for _, posting := range m.docs {
-		if doc := posting >> classBits; m.met[doc] == m.round {
-			m.count(doc, posting&classMask, counts)
+		if doc := posting >> classBits; m.matched[doc] == m.clauseIndex {
+			m.addMatch(doc, posting&classMask, scores)
 		}
 	}
 	return nil
 }
 
-// load reads in which documents a word stands.
-func (m *matcher) load(e entry) (err error) {
-	if m.raw, err = m.docsOf(e, m.raw); err == nil {
-		m.docs, err = decodeDocs(m.docs[:0], m.raw, len(m.met))
+// loadDocs decodes the documents of a term into m.docs.
+func (m *matcher) loadDocs(e postingsRef) (err error) {
+	if m.raw, err = m.readDocs(e, m.raw); err == nil {
+		m.docs, err = decodeDocs(m.docs[:0], m.raw, len(m.matched))
 	}
 	return err
 }
 
-func (m *matcher) count(doc, class uint32, counts *[4]uint32) {
-	m.met[doc]++
-	m.score[doc] += counts[class]
+// addMatch records that a document matches the current clause.
+func (m *matcher) addMatch(doc, class uint32, scores *[4]uint32) {
+	m.matched[doc]++
+	m.score[doc] += scores[class]
 	if class == inTitle {
-		m.title[doc]++
+		m.titleMatches[doc]++
 	}
 	m.hits = append(m.hits, doc)
 }

@@ -5,63 +5,65 @@ import (
 	"slices"
 )
 
-// phrase is what a matcher remembers of a demand of several words.
-type phrase struct {
-	near       []uint8 // by document: how many of the words it has
-	places     []byte
-	numbers    []uint32
-	ends, more []place
+// phraseState holds a matcher's buffers for a clause of several words.
+type phraseState struct {
+	wordsFound           []uint8 // by document: how many of the phrase's words it contains
+	rawPositions         []byte
+	positions            []uint32
+	partial, occurrences []phraseMatch
 }
 
-// place is where a phrase ends in a document, as far as it was followed.
-type place struct {
-	doc, place uint32
-	class      uint32 // the least one of its words
-	whole      bool   // its last word is a whole one
+// phraseMatch is the end of a partial phrase match in a document.
+type phraseMatch struct {
+	doc, position uint32
+	class         uint32 // the lowest class among its words
+	whole         bool   // the last word matched as a whole word, not as a prefix
 }
 
-// candidate is a word of the index that may stand where one of the phrase does.
+// candidate is an indexed term that may match one word of a phrase.
 type candidate struct {
-	entry
+	postingsRef
 	whole bool
 }
 
-// meetPhrase finds the documents in which words stand in a row: of those that have them all, the ones where the places follow each other.
-func (m *matcher) meetPhrase(d demand) error {
+// matchPhrase scores the documents in which the clause's words are adjacent. It first finds the documents that contain all words, and
+// then compares positions.
+func (m *matcher) matchPhrase(d clause) error {
 	words := make([][]candidate, len(d.words))
 	for i, word := range d.words {
-		words[i] = m.candidates(word, d.open && i == len(d.words)-1)
+		words[i] = m.candidates(word, d.allowPrefix && i == len(d.words)-1)
 	}
-	if few, err := m.narrow(words); err != nil || !few {
+	if found, err := m.intersectWords(words); err != nil || !found {
 		return err
 	}
 	for i, candidates := range words {
-		if err := m.follow(candidates, uint8(len(words)), i == 0); err != nil {
+		if err := m.extendMatches(candidates, uint8(len(words)), i == 0); err != nil {
 			return err
 		}
 	}
-	for _, end := range m.ends {
-		counts := &whenBegun
+	for _, end := range m.partial {
+		scores := &prefixScores
 		if end.whole {
-			counts = &whenWhole
+			scores = &wholeWordScores
 		}
-		if m.met[end.doc] == m.round {
-			m.count(end.doc, end.class, counts)
+		if m.matched[end.doc] == m.clauseIndex {
+			m.addMatch(end.doc, end.class, scores)
 		}
 	}
 	return nil
 }
 
-func (m *matcher) candidates(word spellings, open bool) (all []candidate) {
+// candidates returns the terms that may match a word: its spellings and, with allowPrefix, the terms that start with them.
+func (m *matcher) candidates(word spellings, allowPrefix bool) (all []candidate) {
 	for _, spelling := range word {
-		if e, there := m.whole(spelling); there {
+		if e, there := m.lookup(spelling); there {
 			all = append(all, candidate{e, true})
 		}
-		// Typed zeros say how long a number is: 00007 is 7, but not the beginning of 70.
-		unpadded := spelling != word[0] && spelling == string(withoutZeros([]byte(word[0])))
-		if open && !unpadded {
-			for own, e := range m.begins(spelling) {
-				if len(own) > len(spelling) {
+		// Leading zeros fix the length of a number: 00007 matches 7, but is not a prefix of 70.
+		unpadded := spelling != word[0] && spelling == string(trimLeadingZeros([]byte(word[0])))
+		if allowPrefix && !unpadded {
+			for term, e := range m.termsWithPrefix(spelling) {
+				if len(term) > len(spelling) {
 					all = append(all, candidate{e, false})
 				}
 			}
@@ -70,19 +72,20 @@ func (m *matcher) candidates(word spellings, open bool) (all []candidate) {
 	return all
 }
 
-// narrow notes for each document how many of the words it has, the rarest first, and reports whether one has them all.
-func (m *matcher) narrow(words [][]candidate) (bool, error) {
-	m.near = cleared(m.near, len(m.met))
-	rarest := slices.SortedFunc(slices.Values(words), func(a, b []candidate) int { return cmp.Compare(bytesOf(a), bytesOf(b)) })
+// intersectWords counts for each document how many of the words it contains, starting with the rarest, and reports whether any contains
+// them all.
+func (m *matcher) intersectWords(words [][]candidate) (bool, error) {
+	m.wordsFound = zeroed(m.wordsFound, len(m.matched))
+	rarest := slices.SortedFunc(slices.Values(words), func(a, b []candidate) int { return cmp.Compare(postingsSize(a), postingsSize(b)) })
 	for i, candidates := range rarest {
 		any := false
 		for _, c := range candidates {
-			if err := m.load(c.entry); err != nil {
+			if err := m.loadDocs(c.postingsRef); err != nil {
 				return false, err
 			}
 			for _, posting := range m.docs {
-				if doc := posting >> classBits; m.near[doc] == uint8(i) && m.met[doc] == m.round {
-					m.near[doc]++
+				if doc := posting >> classBits; m.wordsFound[doc] == uint8(i) && m.matched[doc] == m.clauseIndex {
+					m.wordsFound[doc]++
 					any = true
 				}
 			}
@@ -94,61 +97,62 @@ func (m *matcher) narrow(words [][]candidate) (bool, error) {
 	return true, nil
 }
 
-func bytesOf(candidates []candidate) (size int) {
+// postingsSize returns the total size of the candidates' document lists, as a measure of how common they are.
+func postingsSize(candidates []candidate) (size int) {
 	for _, c := range candidates {
 		size += c.docs
 	}
 	return size
 }
 
-// follow goes one word on in the documents that have them all.
-func (m *matcher) follow(candidates []candidate, all uint8, first bool) error {
-	m.more = m.more[:0]
+// extendMatches advances the partial matches by one word, in the documents that contain all wordCount words.
+func (m *matcher) extendMatches(candidates []candidate, wordCount uint8, first bool) error {
+	m.occurrences = m.occurrences[:0]
 	for _, c := range candidates {
-		if err := m.collect(c, all); err != nil {
+		if err := m.collectPositions(c, wordCount); err != nil {
 			return err
 		}
 	}
 	if len(candidates) > 1 {
-		slices.SortFunc(m.more, comparePlaces)
+		slices.SortFunc(m.occurrences, comparePositions)
 	}
 	if first {
-		m.ends, m.more = m.more, m.ends
+		m.partial, m.occurrences = m.occurrences, m.partial
 		return nil
 	}
-	kept, next := m.ends[:0], m.more
-	for _, end := range m.ends {
-		end.place++
-		for len(next) > 0 && comparePlaces(next[0], end) < 0 {
+	kept, next := m.partial[:0], m.occurrences
+	for _, end := range m.partial {
+		end.position++
+		for len(next) > 0 && comparePositions(next[0], end) < 0 {
 			next = next[1:]
 		}
-		if len(next) > 0 && comparePlaces(next[0], end) == 0 {
-			kept = append(kept, place{end.doc, end.place, min(end.class, next[0].class), next[0].whole})
+		if len(next) > 0 && comparePositions(next[0], end) == 0 {
+			kept = append(kept, phraseMatch{end.doc, end.position, min(end.class, next[0].class), next[0].whole})
 		}
 	}
-	m.ends = kept
+	m.partial = kept
 	return nil
 }
 
-func comparePlaces(a, b place) int {
-	return cmp.Or(cmp.Compare(a.doc, b.doc), cmp.Compare(a.place, b.place))
+func comparePositions(a, b phraseMatch) int {
+	return cmp.Or(cmp.Compare(a.doc, b.doc), cmp.Compare(a.position, b.position))
 }
 
-// collect adds the places of one word in the documents that have them all.
-func (m *matcher) collect(c candidate, all uint8) (err error) {
-	if err = m.load(c.entry); err != nil {
+// collectPositions appends the positions of one term in the documents that contain all wordCount words.
+func (m *matcher) collectPositions(c candidate, wordCount uint8) (err error) {
+	if err = m.loadDocs(c.postingsRef); err != nil {
 		return err
 	}
-	if m.places, err = m.placesOf(c.entry, m.places); err != nil {
+	if m.rawPositions, err = m.readPositions(c.postingsRef, m.rawPositions); err != nil {
 		return err
 	}
-	places := m.places
+	places := m.rawPositions
 	for _, posting := range m.docs {
-		size := placesOfNext(places)
-		if doc := posting >> classBits; m.near[doc] == all {
-			m.numbers = decodePlaces(m.numbers[:0], places[:size])
-			for _, at := range m.numbers {
-				m.more = append(m.more, place{doc, at, posting & classMask, c.whole})
+		size := nextDocPositionsSize(places)
+		if doc := posting >> classBits; m.wordsFound[doc] == wordCount {
+			m.positions = decodePositions(m.positions[:0], places[:size])
+			for _, at := range m.positions {
+				m.occurrences = append(m.occurrences, phraseMatch{doc, at, posting & classMask, c.whole})
 			}
 		}
 		places = places[size:]

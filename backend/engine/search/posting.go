@@ -2,10 +2,10 @@ package search
 
 import "errors"
 
-// How well a word stands in a document. The order is that of what a hit counts.
+// The classes of a term's occurrence in a document, in ascending order of score.
 const (
-	inText    = iota // once
-	oftenText        // several times
+	inText           = iota // once
+	inTextRepeatedly        // several times
 	inTitle
 	inNames
 )
@@ -17,12 +17,12 @@ const (
 
 var errDamaged = errors.New("the search index is damaged")
 
-// postings says where one word stands. docs has a number for each document: how far it is from the one before, and the class. places has one for each time that
-// it stands there: how far from the time before in the same document, with the lowest bit for the first time in a document. Both as base-128 numbers, the low
-// bits first.
-type postings struct{ docs, places []byte }
+// postings records where one term occurs. docs has one number per document: the distance from the previous document, and the class.
+// positions has one number per occurrence: the distance from the previous one in the same document, with the lowest bit set for a
+// document's first. All numbers are varints.
+type postings struct{ docs, positions []byte }
 
-func appendNumber(to []byte, n uint32) []byte {
+func appendVarint(to []byte, n uint32) []byte {
 	for n >= 0x80 {
 		to = append(to, byte(n)|0x80)
 		n >>= 7
@@ -30,8 +30,8 @@ func appendNumber(to []byte, n uint32) []byte {
 	return append(to, byte(n))
 }
 
-// number reads one; size 0: there is none.
-func number(from []byte) (n uint32, size int) {
+// readVarint decodes one varint. size is 0 if there is none.
+func readVarint(from []byte) (n uint32, size int) {
 	for shift := 0; size < len(from) && shift < 35; shift += 7 {
 		b := from[size]
 		size++
@@ -43,7 +43,8 @@ func number(from []byte) (n uint32, size int) {
 	return 0, 0
 }
 
-// decodeDocs gives a document's number and class for each posting, the class in the lowest bits.
+// decodeDocs appends one value per posting: the document number, with the class in the lowest bits. It returns errDamaged for a number
+// that is out of range.
 func decodeDocs(into []uint32, raw []byte, documents int) ([]uint32, error) {
 	doc := uint32(0)
 	for at := 0; at < len(raw); {
@@ -52,7 +53,7 @@ func decodeDocs(into []uint32, raw []byte, documents int) ([]uint32, error) {
 			at++
 		} else {
 			var size int
-			if n, size = number(raw[at:]); size == 0 {
+			if n, size = readVarint(raw[at:]); size == 0 {
 				return nil, errDamaged
 			}
 			at += size
@@ -65,10 +66,10 @@ func decodeDocs(into []uint32, raw []byte, documents int) ([]uint32, error) {
 	return into, nil
 }
 
-// placesOfNext gives how many bytes the places of the next document take.
-func placesOfNext(raw []byte) int {
+// nextDocPositionsSize returns the number of bytes that the positions of the next document take.
+func nextDocPositionsSize(raw []byte) int {
 	for at := 0; at < len(raw); {
-		n, size := number(raw[at:])
+		n, size := readVarint(raw[at:])
 		if size == 0 || n&1 == 1 && at > 0 {
 			return at
 		}
@@ -77,16 +78,16 @@ func placesOfNext(raw []byte) int {
 	return len(raw)
 }
 
-// decodePlaces gives the places of one document.
-func decodePlaces(into []uint32, raw []byte) []uint32 {
-	place := uint32(0)
+// decodePositions appends the positions of one document.
+func decodePositions(into []uint32, raw []byte) []uint32 {
+	position := uint32(0)
 	for len(raw) > 0 {
-		n, size := number(raw)
+		n, size := readVarint(raw)
 		if size == 0 {
 			return into
 		}
-		place += n >> 1
-		into, raw = append(into, place), raw[size:]
+		position += n >> 1
+		into, raw = append(into, position), raw[size:]
 	}
 	return into
 }

@@ -7,58 +7,58 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Request asks for the best hits of a text.
+// Request asks for the best hits for a text.
 type Request struct {
 	Text  string
-	Kinds []string // any when empty
+	Kinds []string // all kinds if empty
 	Limit int
-	// Exact leaves out what differs by a slip of the keys.
+	// Exact leaves out hits that match only with a typo.
 	Exact bool
 }
 
-// Hit is one record found, best first.
+// Hit is one record that a search found.
 type Hit struct {
 	ID    record.ID
 	Score float64
 }
 
-// demand is what a person typed between two spaces, or between quotes: one word, or several that stand in a row.
-type demand struct {
+// clause is the text between two spaces or between quotes: one word, or several that must be adjacent.
+type clause struct {
 	words []spellings
-	// name is all of it as one, where it may be a number or an address; "" otherwise.
-	name string
-	// joined is a name with hyphens as others write it, in one word.
-	joined string
-	// named says that the index has such a name: it is looked for as one word.
-	named bool
-	// open says that the last word may go on.
-	open bool
+	// compound is the whole clause as one term, if it may be a number or an address; otherwise it is empty.
+	compound string
+	// unhyphenated is a hyphenated compound written as one word, such as wifi for Wi-Fi.
+	unhyphenated string
+	// useCompound means that the index contains the compound, so it is looked up as a single term.
+	useCompound bool
+	// allowPrefix means that the last word may be the start of a longer one.
+	allowPrefix bool
 }
 
-// spellings are those that one word may have in the index: one or two.
+// spellings are the one or two forms that a word may have in the index.
 type spellings []string
 
-// maxDemands and maxWords, of one demand, bound what a request may cost.
+// These limits bound the cost of a request. maxWords applies to each clause.
 const (
-	maxDemands = 12
+	maxClauses = 12
 	maxWords   = 24
 )
 
-// grouped is a number as some tools write it: 3 421.
-var grouped = regexp.MustCompile(`^\s*\d{1,3}([ \x{a0}\x{202f}]\d{3})+\s*$`)
+// groupedDigits matches a number with spaces between groups of digits, such as 3 421.
+var groupedDigits = regexp.MustCompile(`^\s*\d{1,3}([ \x{a0}\x{202f}]\d{3})+\s*$`)
 
-// parse takes a request apart. Its texts are taken apart as those of the documents are, so what is typed as it stands there is found.
-func parse(text string) []demand {
-	var demands []demand
-	add := func(text string, open, mayName bool) {
-		if d := demandOf(text); len(d.words) > 0 && len(demands) < maxDemands {
-			if d.open = open; !mayName {
-				d.name, d.joined = "", ""
+// parseQuery splits a query into clauses. It tokenizes in the same way as indexing, so text that is typed exactly as written is found.
+func parseQuery(text string) []clause {
+	var clauses []clause
+	add := func(text string, open, allowCompound bool) {
+		if d := parseClause(text); len(d.words) > 0 && len(clauses) < maxClauses {
+			if d.allowPrefix = open; !allowCompound {
+				d.compound, d.unhyphenated = "", ""
 			}
-			demands = append(demands, d)
+			clauses = append(clauses, d)
 		}
 	}
-	if grouped.MatchString(text) {
+	if groupedDigits.MatchString(text) {
 		text = strings.Join(strings.Fields(text), "")
 	}
 	parts := strings.Split(text, `"`)
@@ -69,30 +69,31 @@ func parse(text string) []demand {
 			}
 			continue
 		}
-		add(part, i == len(parts)-1, false) // its end may not be typed yet
+		add(part, i == len(parts)-1, false) // an unclosed quote may still be being typed
 	}
-	return demands
+	return clauses
 }
 
-func demandOf(text string) (d demand) {
-	var s splitter
-	s.split(text, func(word []byte, is wordIs) {
-		switch is {
-		case nextWord:
+// parseClause tokenizes the text of one clause.
+func parseClause(text string) (d clause) {
+	var s tokenizer
+	s.tokenize(text, func(word []byte, kind tokenKind) {
+		switch kind {
+		case tokenWord:
 			d.words = append(d.words, spellings{string(word)})
-		case spelling:
+		case tokenSpelling:
 			last := len(d.words) - 1
 			d.words[last] = append(d.words[last], string(word))
-		case name:
-			d.name = string(word)
-		case joined:
-			d.joined = string(word)
+		case tokenCompound:
+			d.compound = string(word)
+		case tokenUnhyphenated:
+			d.unhyphenated = string(word)
 		}
 	})
-	if strings.Count(d.name, "-") != len(d.words) { // there is more than the name
-		d.name, d.joined = "", ""
+	if strings.Count(d.compound, "-") != len(d.words) { // the clause contains more than the compound
+		d.compound, d.unhyphenated = "", ""
 	}
-	if short := spoken(text); len(short) > 1 && len(d.words) == 1 {
+	if short := shortForms(text); len(short) > 1 && len(d.words) == 1 {
 		d.words[0] = append(d.words[0], strings.ToLower(short[0]))
 	}
 	d.words = d.words[:min(len(d.words), maxWords)]

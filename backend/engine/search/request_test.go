@@ -7,7 +7,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Whatever a title says, a record is found by it, also where others say something alike.
+// A record is found by its title, whatever that is, even if other titles are similar.
 func FuzzTitle(f *testing.F) {
 	for _, titles := range [][2]string{
 		{"It does not print", "It does print"}, {`19" monitor "as new"`, `19"`}, {"Strößner: C++/C#", "stroessner c"}, {"a-b's c.d–e", "b's-c"}, {"画面が暗いx", "面x"}, {"ﬁle \xff\xfe e\u0301", "\u0345ΐ"}, {"हिन्दी ไทย", "İstanbul"},
@@ -15,18 +15,18 @@ func FuzzTitle(f *testing.F) {
 		f.Add(titles[0], titles[1])
 	}
 	f.Fuzz(func(t *testing.T, one, other string) {
-		d := newDraft()
+		d := newMemtable()
 		titles := []string{one, other}
 		for n, title := range titles {
 			d.put(&Document{ID: record.ID{15: byte(n)}, Kind: "incident", Title: title})
 		}
 		for n, title := range titles {
-			demands := parse(title)
+			demands := parseQuery(title)
 			if len(demands) == 0 {
 				continue
 			}
-			to := best{limit: 2}
-			if err := new(matcher).match(d, named([]part{d}, demands), nil, false, &to); err != nil {
+			to := topHits{limit: 2}
+			if err := new(matcher).match(d, resolveCompounds([]part{d}, demands), nil, false, &to); err != nil {
 				t.Fatal(err)
 			}
 			found := false

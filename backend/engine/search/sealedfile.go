@@ -9,17 +9,17 @@ import (
 	"sync/atomic"
 )
 
-// sealedWriter writes a file in pieces.
+// sealedWriter writes a file as sealed chunks.
 type sealedWriter struct {
-	file   *os.File
-	out    *bufio.Writer
-	sealer *sealer
-	piece  []byte
-	sealed []byte
-	number int64
+	file        *os.File
+	out         *bufio.Writer
+	sealer      *sealer
+	chunk       []byte
+	sealed      []byte
+	chunkNumber int64
 }
 
-const writeBytes = 256 << 10
+const writeBufferBytes = 256 << 10
 
 func createSealed(path string, key []byte) (*sealedWriter, error) {
 	salt := newSalt()
@@ -31,7 +31,7 @@ func createSealed(path string, key []byte) (*sealedWriter, error) {
 	if err != nil {
 		return nil, err
 	}
-	w := &sealedWriter{file: file, out: bufio.NewWriterSize(file, writeBytes), sealer: sealer, piece: make([]byte, 0, pieceBytes)}
+	w := &sealedWriter{file: file, out: bufio.NewWriterSize(file, writeBufferBytes), sealer: sealer, chunk: make([]byte, 0, chunkBytes)}
 	_, err = w.out.Write(salt)
 	return w, err
 }
@@ -39,52 +39,53 @@ func createSealed(path string, key []byte) (*sealedWriter, error) {
 func (w *sealedWriter) Write(p []byte) (int, error) {
 	written := len(p)
 	for len(p) > 0 {
-		if len(w.piece) == pieceBytes { // it is not the last one
-			if err := w.seal(false); err != nil {
+		if len(w.chunk) == chunkBytes { // more data follows, so this is not the last chunk
+			if err := w.writeChunk(false); err != nil {
 				return 0, err
 			}
 		}
-		n := min(len(p), pieceBytes-len(w.piece))
-		w.piece, p = append(w.piece, p[:n]...), p[n:]
+		n := min(len(p), chunkBytes-len(w.chunk))
+		w.chunk, p = append(w.chunk, p[:n]...), p[n:]
 	}
 	return written, nil
 }
 
-func (w *sealedWriter) seal(last bool) error {
-	w.sealed = w.sealer.seal(w.sealed[:0], w.piece, w.number, last)
-	w.piece = w.piece[:0]
-	w.number++
+// writeChunk seals the buffered chunk and writes it.
+func (w *sealedWriter) writeChunk(last bool) error {
+	w.sealed = w.sealer.seal(w.sealed[:0], w.chunk, w.chunkNumber, last)
+	w.chunk = w.chunk[:0]
+	w.chunkNumber++
 	_, err := w.out.Write(w.sealed)
 	return err
 }
 
-// finish has the file reach the disk, whole, and gives it for reading.
+// finish writes the last chunk, syncs the file and returns it for reading.
 func (w *sealedWriter) finish() (*sealedFile, error) {
-	if err := errors.Join(w.seal(true), w.out.Flush(), w.file.Sync()); err != nil {
+	if err := errors.Join(w.writeChunk(true), w.out.Flush(), w.file.Sync()); err != nil {
 		return nil, err
 	}
 	return newSealedFile(w.file, w.sealer)
 }
 
-// drop removes a file that is not to be finished.
-func (w *sealedWriter) drop() {
+// discard closes and removes an unfinished file.
+func (w *sealedWriter) discard() {
 	w.file.Close()
 	os.Remove(w.file.Name())
 }
 
-// sealedFile is one for reading, by several at once.
+// sealedFile reads a file of sealed chunks. It is safe for concurrent use.
 type sealedFile struct {
-	file   *os.File
-	sealer *sealer
-	pieces int64
-	size   int64 // of what it holds
-	recent atomic.Pointer[piece]
+	file       *os.File
+	sealer     *sealer
+	chunkCount int64
+	size       int64 // of the content, without salt and seals
+	recent     atomic.Pointer[chunk]
 }
 
-// piece is one that was read last: what is looked up next often lies in it too.
-type piece struct {
-	number int64
-	held   []byte
+// chunk is an opened chunk. The most recent one is cached, because the next read often falls into it too.
+type chunk struct {
+	number  int64
+	content []byte
 }
 
 func openSealed(path string, key []byte) (*sealedFile, error) {
@@ -112,10 +113,10 @@ func newSealedFile(file *os.File, sealer *sealer) (*sealedFile, error) {
 	if err != nil {
 		return nil, err
 	}
-	sealed, each := info.Size()-saltBytes, int64(pieceBytes+sealer.overhead())
-	f := &sealedFile{file: file, sealer: sealer, pieces: (sealed + each - 1) / each}
-	f.size = sealed - f.pieces*int64(sealer.overhead())
-	if f.pieces < 1 || f.size < 0 {
+	sealed, each := info.Size()-saltBytes, int64(chunkBytes+sealer.overhead())
+	f := &sealedFile{file: file, sealer: sealer, chunkCount: (sealed + each - 1) / each}
+	f.size = sealed - f.chunkCount*int64(sealer.overhead())
+	if f.chunkCount < 1 || f.size < 0 {
 		return nil, errDamaged
 	}
 	return f, nil
@@ -123,21 +124,21 @@ func newSealedFile(file *os.File, sealer *sealer) (*sealedFile, error) {
 
 func (f *sealedFile) close() error { return f.file.Close() }
 
-// read adds length bytes from a place on to a buffer.
+// read appends length bytes of content, starting at offset from, to a buffer.
 func (f *sealedFile) read(into []byte, from int64, length int) ([]byte, error) {
 	if from < 0 || length < 0 || from+int64(length) > f.size {
 		return nil, errDamaged
 	}
 	for length > 0 {
 		p := f.recent.Load()
-		if p == nil || p.number != from/pieceBytes {
+		if p == nil || p.number != from/chunkBytes {
 			var err error
-			if p, err = f.piece(from / pieceBytes); err != nil {
+			if p, err = f.readChunk(from / chunkBytes); err != nil {
 				return nil, err
 			}
 			f.recent.Store(p)
 		}
-		part := p.held[min(from%pieceBytes, int64(len(p.held))):]
+		part := p.content[min(from%chunkBytes, int64(len(p.content))):]
 		if part = part[:min(len(part), length)]; len(part) == 0 {
 			return nil, errDamaged
 		}
@@ -146,27 +147,27 @@ func (f *sealedFile) read(into []byte, from int64, length int) ([]byte, error) {
 	return into, nil
 }
 
-func (f *sealedFile) piece(number int64) (*piece, error) {
-	each := int64(pieceBytes + f.sealer.overhead())
+func (f *sealedFile) readChunk(number int64) (*chunk, error) {
+	each := int64(chunkBytes + f.sealer.overhead())
 	sealed := make([]byte, each)
 	n, err := f.file.ReadAt(sealed, saltBytes+number*each)
 	if err != nil && !errors.Is(err, io.EOF) {
-		return nil, unreadable(err)
+		return nil, classifyReadError(err)
 	}
-	held, err := f.sealer.open(sealed[:n], number, number == f.pieces-1)
-	return &piece{number, held}, err
+	held, err := f.sealer.open(sealed[:n], number, number == f.chunkCount-1)
+	return &chunk{number, held}, err
 }
 
-// unreadable tells a file that was closed meanwhile, because newer ones replace it, from one that the disk cannot give.
-func unreadable(err error) error {
+// classifyReadError marks a read error as damage, unless the file was closed because a merged segment replaced it.
+func classifyReadError(err error) error {
 	if errors.Is(err, fs.ErrClosed) {
 		return err
 	}
 	return errors.Join(errDamaged, err)
 }
 
-// check reads a piece against its seal.
-func (f *sealedFile) check(number int64) error {
-	_, err := f.piece(number)
+// verifyChunk reads a chunk and verifies its seal.
+func (f *sealedFile) verifyChunk(number int64) error {
+	_, err := f.readChunk(number)
 	return err
 }

@@ -93,8 +93,8 @@ func TestFindsAtOnceFromTheTail(t *testing.T) {
 	x := open(t, t.TempDir()+"/index", time.Hour)
 	defer x.Close()
 	x.Put(documents()...)
-	if x.Behind() != 3 {
-		t.Fatalf("%d documents in the tail, want 3", x.Behind())
+	if x.Unflushed() != 3 {
+		t.Fatalf("%d documents in the tail, want 3", x.Unflushed())
 	}
 	check(t, x)
 }
@@ -106,7 +106,7 @@ func TestFindsFromTheIndexAndAfterReopening(t *testing.T) {
 		t.Error("a new index must say that it is empty")
 	}
 	x.Put(documents()...)
-	note(t, x, "commit \xff\x007")
+	flushCheckpoint(t, x, "commit \xff\x007")
 	check(t, x)
 	if err := x.Close(); err != nil {
 		t.Fatal(err)
@@ -142,9 +142,9 @@ func TestNewerVersionHidesTheOlder(t *testing.T) {
 func TestUnreadableIndexIsMadeAnew(t *testing.T) {
 	dir := t.TempDir() + "/index"
 	x := open(t, dir, time.Millisecond)
-	note(t, x, "commit \xff\x007")
-	shut(t, x)
-	damage(t, dir)
+	flushCheckpoint(t, x, "commit \xff\x007")
+	closeIndex(t, x)
+	damageManifest(t, dir)
 	x = open(t, dir, time.Millisecond)
 	defer x.Close()
 	if !x.Fresh() {

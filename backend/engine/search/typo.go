@@ -6,33 +6,34 @@ import (
 	"unicode/utf8"
 )
 
-// typoRunes is from how many letters on a word is also looked for with one typing error.
-const typoRunes = 4
+// minTypoRunes is the minimum length of a word that is also searched with one typo.
+const minTypoRunes = 4
 
-// mayErr reports whether a word is looked for with a typing error. One with a digit is a number, an address or a code: with another digit it is another one.
-func mayErr(word string) bool {
-	return !strings.ContainsAny(word, "0123456789") && utf8.RuneCountInString(word) >= typoRunes
+// allowsTypo reports whether a word is also searched with a typo. A word with a digit is a number, address or code, where another digit
+// means something else.
+func allowsTypo(word string) bool {
+	return !strings.ContainsAny(word, "0123456789") && utf8.RuneCountInString(word) >= minTypoRunes
 }
 
-// meantBy gives the words that one letter changed, left out or put in before a place makes a word of.
-func meantBy(word string, before int) []string {
+// typoVariants returns the words that differ from word by one replaced, deleted or inserted letter before the given offset.
+func typoVariants(word string, before int) []string {
 	const alphabet = "abcdefghijklmnopqrstuvwxyz"
-	meant := make([]string, 0, before*(2*len(alphabet)+1))
+	variants := make([]string, 0, before*(2*len(alphabet)+1))
 	for at := range before {
-		meant = append(meant, word[:at]+word[at+1:])
+		variants = append(variants, word[:at]+word[at+1:])
 		for i := range alphabet {
-			meant = append(meant, word[:at]+alphabet[i:i+1]+word[at+1:], word[:at]+alphabet[i:i+1]+word[at:])
+			variants = append(variants, word[:at]+alphabet[i:i+1]+word[at+1:], word[:at]+alphabet[i:i+1]+word[at:])
 		}
 	}
-	return meant
+	return variants
 }
 
 func isASCII(text string) bool {
 	return !strings.ContainsFunc(text, func(r rune) bool { return r >= utf8.RuneSelf })
 }
 
-// oneTypoApart reports whether one letter changed, left out or put in makes b of a.
-func oneTypoApart(a, b []byte) bool {
+// withinOneTypo reports whether a and b differ by at most one replaced, deleted or inserted letter.
+func withinOneTypo(a, b []byte) bool {
 	if len(a) < len(b) {
 		a, b = b, a
 	}

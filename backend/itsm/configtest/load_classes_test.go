@@ -12,8 +12,8 @@ import (
 	"holdfast/backend/itsm/asset/assetconfig"
 )
 
-// asked names the attributes that an asset of a class is asked for.
-func asked(t *testing.T, made *config.Configuration, class string) []string {
+// shownAttributes returns the attributes that are shown for an asset of a class.
+func shownAttributes(t *testing.T, made *config.Configuration, class string) []string {
 	t.Helper()
 	kind, _ := made.Kinds().Kind(asset.Asset)
 	var names []string
@@ -44,13 +44,13 @@ func TestAClassHasTheAttributesOfWhatItIsASortOf(t *testing.T) {
 	tree := starter(t)
 	tree["classes/drone.yaml"] = "label: Drone\nparent: tablet\nattributes:\n  - {key: range, label: Range, type: number, unit: km}\n"
 	made := load(t, tree)
-	if got := asked(t, made, "drone"); !slices.Equal(
+	if got := shownAttributes(t, made, "drone"); !slices.Equal(
 		got,
 		[]string{"disk", "disk_encrypted", "ip_address", "mac_address", "memory", "operating_system", "processor", "range", "virus_guard_current"},
 	) {
 		t.Errorf("a drone has %v", got)
 	}
-	if got := asked(t, made, "printer"); !slices.Equal(got, []string{"ip_address", "mac_address"}) {
+	if got := shownAttributes(t, made, "printer"); !slices.Equal(got, []string{"ip_address", "mac_address"}) {
 		t.Errorf("a printer has %v", got)
 	}
 	if got := asset.RelationsOf(assetconfig.Classes(made), "drone"); !slices.Contains(got, "hosts") || slices.Contains(got, "runs_on") {
@@ -62,7 +62,7 @@ func TestAClassHasTheAttributesOfWhatItIsASortOf(t *testing.T) {
 	}
 }
 
-// A site from before there were classes has those that Holdfast comes with; a file takes the place of one, and can take it out of use.
+// A site that predates classes has the built-in ones. A file can replace one or mark it as unused.
 func TestClassesAreThereWithoutAFile(t *testing.T) {
 	tree := starter(t)
 	for file := range tree {

@@ -10,7 +10,7 @@ import (
 	"holdfast/backend/itsm"
 )
 
-// What an organisation adds to any kind is called by its key alone in all files, whichever of them defines it.
+// Every file can refer to a custom field by its key alone, whichever file defines it.
 func TestOwnFieldsAreCalledByTheirKeys(t *testing.T) {
 	var kinds []string
 	for _, kind := range itsm.Kinds() {
@@ -66,7 +66,7 @@ func TestAFieldThatNothingAsksForIsANotice(t *testing.T) {
 	}
 }
 
-// A value that a field can never have would hide the other one for good, and nobody would know why.
+// A condition on a value that a field can never have would silently hide the dependent field forever.
 func TestAConditionThatNeverHoldsIsANotice(t *testing.T) {
 	tree := starter(t)
 	tree["fields/a.yaml"] = `kinds: [problem]
@@ -87,7 +87,7 @@ fields:
 	}
 }
 
-// A typing error is told where it stands, not in the file that it adds to.
+// A misspelt action is reported in the rights file where it is written, not in the roles file that it extends.
 func TestAnUnknownActionIsToldInItsOwnFile(t *testing.T) {
 	tree := starter(t)
 	tree["rights/problems.yaml"] = "rights:\n  - role: technician\n    may: [problem.edit, problm.edit]\n"

@@ -66,12 +66,12 @@ func TestStarterWorkflows(t *testing.T) {
 	}
 }
 
-// The steps that the service desk agreed on, and those that nobody may take.
+// Checks the transitions that the starter workflows allow and those that they forbid.
 func TestTheStepsOfRequestsAndIncidents(t *testing.T) {
 	made := load(t, starter(t))
 	for _, c := range []struct {
 		kind, from, to string
-		required       []string // beyond what the ticket has; nil: the step is refused
+		required       []string // in addition to what the ticket has; nil if the transition is refused
 	}{
 		{"request", "new", "awaiting_approval", []string{"service"}},
 		{"request", "new", "in_fulfilment", nil},
@@ -112,7 +112,7 @@ func TestTheStepsOfRequestsAndIncidents(t *testing.T) {
 	}
 }
 
-// What people read is German; whatever the program reads is the same in both.
+// The German starter differs only in the texts that people read.
 func TestTheGermanStarterHasTheSameRules(t *testing.T) {
 	tree, err := config.GermanStarter()
 	if err != nil {
@@ -138,7 +138,7 @@ func TestTheGermanStarterHasTheSameRules(t *testing.T) {
 	}
 }
 
-// rulesOf gives a file without the texts for people.
+// rulesOf returns the content of a file without its display texts.
 func rulesOf(t *testing.T, text string) any {
 	t.Helper()
 	var file any
@@ -156,7 +156,7 @@ func withoutTexts(value any) any {
 			case "label", "means", "description", "done", "name", "title", "subcategory", "text", "body", "hold_reason", "hint", "once", "monthly", "reply",
 				"part", "reason", "plan", "test_plan", "backout_plan":
 				value[key] = "text"
-			case "note": // a text in what is done, and in a ready text whether it is one
+			case "note": // a text in an action, but a flag in a canned response
 				if _, isText := inner.(string); isText {
 					value[key] = "text"
 				}
@@ -207,7 +207,7 @@ func TestStarterValues(t *testing.T) {
 	}
 }
 
-// Each case changes one file and tells where the problem must be found ("@word": at that word), what it says and what it allows.
+// Each case changes one file and gives the expected position ("@word" means at that word), message and allowed values.
 func TestProblemsNameFileLineAndWhatIsAllowed(t *testing.T) {
 	cases := []struct {
 		file, old, new string
@@ -265,7 +265,7 @@ func TestProblemsNameFileLineAndWhatIsAllowed(t *testing.T) {
 			}
 			tree[c.file] = strings.Replace(tree[c.file], c.old, c.new, 1)
 			if word, marked := strings.CutPrefix(c.place, "@"); marked {
-				c.place = placeOf(tree[c.file], word)
+				c.place = positionOf(tree[c.file], word)
 			}
 			made, problems := itsm.ConfigSchema().Load(tree)
 			if made != nil || len(problems) == 0 {
@@ -285,13 +285,13 @@ func TestProblemsNameFileLineAndWhatIsAllowed(t *testing.T) {
 	}
 }
 
-// placeOf gives the line and column of the first occurrence of a word.
-func placeOf(content, word string) string {
+// positionOf returns the line and column of the first occurrence of a word.
+func positionOf(content, word string) string {
 	before, _, _ := strings.Cut(content, word)
 	return fmt.Sprintf("%d:%d", strings.Count(before, "\n")+1, len(before)-strings.LastIndexByte(before, '\n'))
 }
 
-// What this version does not know may be of a newer one: it does nothing, is told, and keeps nobody from following the configuration.
+// An unknown name may come from a newer release. It is ignored with a notice, and the configuration stays valid.
 func TestUnknownNamesAreNotices(t *testing.T) {
 	for _, c := range []struct{ file, old, new, what, allowed string }{
 		{"workflows/incident.yaml", "    label: On hold", "    label: On hold\n    colour: red", `"colour" is not known here and does nothing.`, "key label phase initial required"},
@@ -312,7 +312,7 @@ func TestUnknownNamesAreNotices(t *testing.T) {
 	}
 }
 
-// The first released program refuses files of unknown names in the folders that it knows, and passes over other folders.
+// The first release rejects unknown file names in the folders that it knows, and ignores other folders.
 func TestTheLifeCycleOfALaterKindLiesWhereOldDevicesPassOver(t *testing.T) {
 	place := itsm.ConfigSchema().StoredPath("workflows/problem.yaml")
 	if place != "workflows/kinds/problem.yaml" || itsm.ConfigSchema().StoredPath("workflows/incident.yaml") != "workflows/incident.yaml" ||
@@ -330,7 +330,7 @@ func TestTheLifeCycleOfALaterKindLiesWhereOldDevicesPassOver(t *testing.T) {
 	}
 }
 
-// Who could work on tickets may work on problems, until a role names them. That is said in a folder that old devices pass over.
+// Whoever may work on tickets may work on problems too, until a role names them. That grant is in a folder that old devices ignore.
 func TestALaterKindInheritsItsRightsUntilARoleNamesIt(t *testing.T) {
 	tree := starter(t)
 	made := load(t, tree)
@@ -473,7 +473,7 @@ func TestHostileYAMLIsRefusedAtOnce(t *testing.T) {
 		"aliases": bomb, "brackets": "roles: " + strings.Repeat("[", 200_000), "brackets on lines": strings.Repeat("[\n", 100_000),
 		"dashes": "roles:\n" + strings.Repeat("- ", 900), "questions": strings.Repeat("? ", 900), "long": "roles: " + strings.Repeat("x", 300_000),
 		"braces": strings.Repeat("{a: ", 400), "tag": "roles: !!binary aGVsbG8=\n", "tab": "roles:\n\t- key: x\n", "two": "roles: []\n---\nroles: []\n",
-		"nothing": "", "comment": "# nothing\n", "null": "roles:\n", "twice": "roles: []\nroles: []\n", "deep": deep(60), "not a map": "- a\n",
+		"nothing": "", "comment": "# nothing\n", "null": "roles:\n", "twice": "roles: []\nroles: []\n", "deep": nestedYAML(60), "not a map": "- a\n",
 	} {
 		tree := starter(t)
 		tree["roles.yaml"] = content
@@ -488,7 +488,7 @@ func TestHostileYAMLIsRefusedAtOnce(t *testing.T) {
 	}
 }
 
-func deep(levels int) string {
+func nestedYAML(levels int) string {
 	var b strings.Builder
 	for i := range levels {
 		b.WriteString(strings.Repeat(" ", i) + "a:\n")

@@ -1,0 +1,136 @@
+package config
+
+import (
+	"fmt"
+	"slices"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/service/sla"
+)
+
+// slaOptionsFile is the YAML form of an SLA policy's further options: reminders, approval time and internal agreements. It is kept in a
+// separate folder, which older releases ignore.
+type slaOptionsFile struct {
+	KeepInformed  bool   `yaml:"keep_informed"`
+	WhenReopened  string `yaml:"when_reopened"`
+	Approval      string `yaml:"approval"`
+	ApprovalState string `yaml:"approval_state"`
+	Steps         []struct {
+		Clock string   `yaml:"clock"`
+		At    []string `yaml:"at"`
+	} `yaml:"steps"`
+	Agreements []agreementFile `yaml:"agreements"`
+}
+
+type agreementFile struct {
+	Team       string   `yaml:"team"`
+	Calendar   string   `yaml:"calendar"`
+	Within     string   `yaml:"within"`
+	Priorities []string `yaml:"priorities"`
+}
+
+// What happens to the resolution time when a ticket is reopened.
+const (
+	reopenResumes  = "goes on"
+	reopenRestarts = "begins anew"
+)
+
+// defaultApprovalState is the state in which requests wait for approval in the starter configuration.
+const defaultApprovalState = "awaiting_approval"
+
+func slaOptionsShape() Shape {
+	target := Text("such as 30 minutes, 4 hours, 2 working days, or 1 working day, end of day")
+	return Object("",
+		Optional("keep_informed", Flag("whether the next update is due again after each answer, also when the customer asks nothing")),
+		Optional("when_reopened", OneOf("the time for a solution: what was left of it, or all of it again; left out: "+reopenResumes, reopenResumes, reopenRestarts)),
+		Optional("approval", target),
+		Optional("approval_state", Text("the state in which a ticket waits for the decision; left out: "+defaultApprovalState)),
+		Optional("steps", List("on the way of a clock, each noted once on the ticket; left out: 50%, 75%, 90% and 100% of the time for a solution", Object("",
+			Required("clock", OneOf("which one", clockNames()...)),
+			Required("at", List("", Text("such as 75%, 30 minutes before or 2 hours after"))),
+		))),
+		Optional("agreements", List("how long teams and suppliers may have a ticket", Object("",
+			Required("team", Text("the team's name")),
+			Required("within", target),
+			Optional("calendar", Text("a calendar's key; left out: open all the time")),
+			Optional("priorities", List("left out: all", Text("a priority's key"))),
+		))),
+	)
+}
+
+func clockNames() []string {
+	var names []string
+	for _, metric := range sla.Metrics() {
+		names = append(names, string(metric))
+	}
+	return names
+}
+
+// loadSLAOptions applies an options file to the SLA policy of the same name.
+func (l *Loader) loadSLAOptions(file string) {
+	var content slaOptionsFile
+	d := l.Read(file, &content)
+	if d == nil {
+		return
+	}
+	defer l.Collect(d)
+	at := slices.IndexFunc(l.config.SLA, func(p sla.Policy) bool { return p.Key == KeyOf(file) })
+	if at < 0 {
+		d.AddNoticeAt(Position{1, 1}, fmt.Sprintf("There is no service level %q in sla/, so this file does nothing.", KeyOf(file)), l.slaKeys())
+		return
+	}
+	manner := sla.Manner{
+		KeepInformed: content.KeepInformed, AnewWhenReopened: content.WhenReopened == reopenRestarts, ApprovalState: content.ApprovalState,
+		Steps: d.parseReminders(&content),
+	}
+	if manner.ApprovalState == "" {
+		manner.ApprovalState = defaultApprovalState
+	}
+	approval := d.parseTarget("approval", content.Approval)
+	agreements := make([]sla.PartyTarget, len(content.Agreements))
+	for i, a := range content.Agreements {
+		path := fmt.Sprintf("agreements[%d]", i)
+		agreements[i] = sla.PartyTarget{
+			File: d.path, Party: a.Team, Calendar: l.ResolveCalendar(d, path+".calendar", a.Calendar), Target: d.parseTarget(path+".within", a.Within),
+		}
+		for n, priority := range a.Priorities {
+			l.checkPriority(d, fmt.Sprintf("%s.priorities[%d]", path, n), priority)
+		}
+	}
+	promises := l.config.SLA[at].Promises
+	for i := range promises {
+		promises[i].Manner, promises[i].Approval = manner, approval
+		for n, agreement := range agreements {
+			if only := content.Agreements[n].Priorities; len(only) == 0 || slices.Contains(only, promises[i].Priority) {
+				promises[i].Agreements = append(promises[i].Agreements, agreement)
+			}
+		}
+	}
+}
+
+func (l *Loader) slaKeys() []string {
+	var keys []string
+	for _, p := range l.config.SLA {
+		keys = append(keys, p.Key)
+	}
+	return keys
+}
+
+// parseReminders returns the reminders of an options file, or the default ones if it has no steps entry.
+func (d *Document) parseReminders(content *slaOptionsFile) []sla.Reminder {
+	if content.Steps == nil {
+		return sla.UsualReminders()
+	}
+	var steps []sla.Reminder
+	for i, s := range content.Steps {
+		for n, text := range s.At {
+			step, err := sla.ParseReminder(sla.Metric(s.Clock), text)
+			if err != nil {
+				d.AddProblem(fmt.Sprintf("steps[%d].at[%d]", i, n), fault.SentenceOf(err), nil)
+				continue
+			}
+			steps = append(steps, step)
+		}
+	}
+	return steps
+}

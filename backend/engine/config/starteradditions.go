@@ -1,0 +1,119 @@
+package config
+
+import (
+	"path"
+	"slices"
+
+	"github.com/goccy/go-yaml"
+)
+
+// extensibleFolders are the starter folders to which later releases add files. Folders that define how a site works, such as workflows
+// and SLAs, are deliberately not among them.
+var extensibleFolders = []string{"forms", "templates", "templates/kinds", "replies", "macros", "classes", "runbooks"}
+
+// StarterAdditions returns what the current starter configuration has and a tree lacks: new files, and roles.yaml extended by the
+// missing roles. It changes nothing that exists, and leaves out files that would not be valid in this tree. The files are in the
+// language that the tree started with.
+func (s *Schema) StarterNews(tree Tree) (Tree, error) {
+	starter, err := starterInLanguageOf(tree)
+	if err != nil {
+		return nil, err
+	}
+	additions := Tree{}
+	for file, text := range starter {
+		if _, there := tree[file]; !there && slices.Contains(extensibleFolders, path.Dir(file)) {
+			additions[file] = text
+		}
+	}
+	if roles := s.withNewRoles(tree[fileRoles], starter[fileRoles]); roles != tree[fileRoles] {
+		additions[fileRoles] = roles
+	}
+	for len(additions) > 0 {
+		_, problems := s.Load(tree.with(additions))
+		dropped := 0
+		for _, problem := range problems {
+			if _, added := additions[problem.File]; added {
+				delete(additions, problem.File)
+				dropped++
+			}
+		}
+		if dropped == 0 {
+			break // any remaining problems existed before
+		}
+	}
+	return additions, nil
+}
+
+// starterInLanguageOf returns the English or German starter configuration, whichever has more files in common with the tree.
+func starterInLanguageOf(tree Tree) (Tree, error) {
+	english, err := Starter()
+	if err != nil {
+		return nil, err
+	}
+	german, err := GermanStarter()
+	if err != nil {
+		return nil, err
+	}
+	germanLead := 0
+	for file, text := range tree {
+		if english[file] == german[file] {
+			continue
+		}
+		if text == german[file] {
+			germanLead++
+		} else if text == english[file] {
+			germanLead--
+		}
+	}
+	if germanLead > 0 {
+		return german, nil
+	}
+	return english, nil
+}
+
+// with returns a copy of the tree with other files added or replaced.
+func (t Tree) with(others Tree) Tree {
+	both := Tree{}
+	for _, tree := range []Tree{t, others} {
+		for file, text := range tree {
+			both[file] = text
+		}
+	}
+	return both
+}
+
+// withNewRoles appends the starter's roles that a roles file lacks. It returns the text unchanged if it cannot be read or rewritten.
+func (s *Schema) withNewRoles(text, starter string) string {
+	own, ownRoles := parseRoles(text)
+	_, offered := parseRoles(starter)
+	if own == nil {
+		return text
+	}
+	known := map[any]bool{}
+	for _, role := range ownRoles {
+		known[roleKey(role)] = true
+	}
+	missing := slices.DeleteFunc(offered, func(role any) bool { return known[roleKey(role)] })
+	if len(missing) == 0 {
+		return text
+	}
+	own["roles"] = append(ownRoles, missing...)
+	if written, err := Rewrite(text, own, s.shapeOf(fileRoles)); err == nil {
+		return written
+	}
+	return text
+}
+
+// parseRoles returns a roles file as a map, and its list of roles. Both are nil if it is not valid YAML.
+func parseRoles(text string) (file map[string]any, roles []any) {
+	if yaml.Unmarshal([]byte(text), &file) != nil {
+		return nil, nil
+	}
+	roles, _ = file["roles"].([]any)
+	return file, roles
+}
+
+func roleKey(role any) any {
+	named, _ := role.(map[string]any)
+	return named["key"]
+}

@@ -1,0 +1,62 @@
+package query
+
+import (
+	"slices"
+
+	"holdfast/backend/engine/record"
+)
+
+// Duplicates returns, for each key of a facet that several records share, those records.
+func (t *Table) Shared(facet string) [][]record.ID {
+	i := t.facetIndex(facet)
+	if i < 0 {
+		return nil
+	}
+	t.mu.RLock()
+	defer t.mu.RUnlock()
+	var shared [][]record.ID
+	for code, key := range t.facets[i].keys {
+		rows := t.facets[i].bitmaps[code]
+		if key == None || rows.GetCardinality() < 2 || rows.AndCardinality(t.live) < 2 {
+			continue
+		}
+		var ids []record.ID
+		rows.Iterate(func(at uint32) bool {
+			if t.live.Contains(at) {
+				ids = append(ids, t.rows.at(at).id())
+			}
+			return true
+		})
+		shared = append(shared, ids)
+	}
+	return shared
+}
+
+// DatesOutOfOrder returns the records in which date is set and is earlier than the date that it should follow.
+func (t *Table) Misdated(date, follows string) []record.ID {
+	columnOf := func(name string) int {
+		return slices.IndexFunc(t.spec.StampColumns, func(m StampColumn) bool { return m.Name == name })
+	}
+	late, early := columnOf(date), columnOf(follows)
+	if late < 0 || early < 0 {
+		return nil
+	}
+	t.mu.RLock()
+	defer t.mu.RUnlock()
+	var ids []record.ID
+	for rows := t.live.Iterator(); rows.HasNext(); {
+		row := t.unpack(*t.rows.at(rows.Next()))
+		if at := row.stampColumn(late); at != 0 && at < row.stampColumn(early) {
+			ids = append(ids, row.ID)
+		}
+	}
+	return ids
+}
+
+// WithDate returns the records that have the named date and at least one of the listed keys in every named facet.
+func (t *Table) Dated(date string, wanted map[string][]string) []record.ID {
+	return slices.DeleteFunc(t.Having(wanted), func(id record.ID) bool {
+		row, listed := t.Row(id)
+		return !listed || t.Date(&row, date) == 0
+	})
+}

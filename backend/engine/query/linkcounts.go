@@ -1,0 +1,91 @@
+package query
+
+import (
+	"strings"
+
+	"github.com/RoaringBitmap/roaring/v2"
+	"github.com/google/uuid"
+
+	"holdfast/backend/engine/record"
+)
+
+// CountLinked returns how many records of another kind are linked to a record, whichever side stores the link.
+func (t *Table) Counted(of record.ID, counted *record.Counted) int {
+	t.mu.RLock()
+	defer t.mu.RUnlock()
+	at, known := t.index[of]
+	if !known {
+		return 0
+	}
+	return t.countLinkedAt(at, counted)
+}
+
+// countLinkedAt is CountLinked for a row number. The caller holds the table's lock. The counted records must be in another table.
+func (t *Table) countLinkedAt(at uint32, counted *record.Counted) int {
+	if t.tableOf == nil || t.Holds(counted.Kind) {
+		return 0
+	}
+	other, links := t.tableOf(counted.Kind), t.facetIndex(record.FieldLinks)
+	if other == nil || links < 0 {
+		return 0
+	}
+	row := t.rows.at(at)
+	var linked []record.ID
+	for _, code := range codesOf(t.unpack(*row).facets, links) {
+		as, to, hasType := strings.Cut(t.facets[links].keys[code], ":")
+		if id, err := uuid.Parse(to); hasType && as == counted.As && err == nil {
+			linked = append(linked, id)
+		}
+	}
+	return other.countLinking(linked, linkKey(counted.From, row.id()), counted.Kind)
+}
+
+// countLinking counts the rows of a kind that are either among linked or have key among their own links.
+func (t *Table) countLinking(linked []record.ID, key, kind string) int {
+	t.mu.RLock()
+	defer t.mu.RUnlock()
+	found := roaring.New()
+	if i := t.facetIndex(record.FieldLinks); i >= 0 {
+		if code, known := t.facets[i].codes[key]; known {
+			found.Or(t.facets[i].bitmaps[code])
+		}
+	}
+	for _, id := range linked {
+		if at, here := t.index[id]; here {
+			found.Add(at)
+		}
+	}
+	if found.IsEmpty() {
+		return 0
+	}
+	kinds := &t.facets[t.facetIndex(FacetKind)]
+	code, known := kinds.codes[kind]
+	if !known {
+		return 0
+	}
+	return int(found.AndCardinality(kinds.bitmaps[code]))
+}
+
+// invalidateLinkCountOrders resets those of the given orders that sort by a link count, if the counted table has changed since they
+// were sorted.
+func (t *Table) invalidateLinkCountOrders(orders []int) {
+	for _, i := range orders {
+		counted := t.spec.Orders[i].Counted
+		if counted == nil || t.tableOf == nil || t.Holds(counted.Kind) {
+			continue
+		}
+		other := t.tableOf(counted.Kind)
+		if other == nil {
+			continue
+		}
+		other.mu.RLock()
+		revision := other.revision
+		other.mu.RUnlock()
+		t.mu.Lock()
+		if t.orders[i].externalRevision != revision {
+			t.orders[i].invalidate()
+			t.orders[i].externalRevision = revision
+		}
+		t.mu.Unlock()
+	}
+}

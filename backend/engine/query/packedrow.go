@@ -1,0 +1,162 @@
+package query
+
+import (
+	"encoding/binary"
+	"math"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/engine/record"
+)
+
+// packedRow is a row as the table stores it: one string without pointers. A fixed header is followed by varints; each length precedes
+// its content.
+//
+//	header  id, created, changed, edited, due
+//	marks   tentative edits (0 or 1), conflicts, parked edits
+//	names   codes of kind and space
+//	texts   number, provisional number, title
+//	values  one stamp for each of the table's StampColumns; zero if the row has none
+//	facets  for each facet, the number of the row's keys followed by their codes
+type packedRow string
+
+// Offsets in the header.
+const (
+	idBytes       = len(record.ID{})
+	createdOffset = idBytes
+	changedOffset = createdOffset + 8
+	editedOffset  = changedOffset + 8
+	dueOffset     = editedOffset + 8
+	headerBytes   = dueOffset + 8
+)
+
+func (p packedRow) id() record.ID { return record.ID([]byte(p[:idBytes])) }
+
+func (p packedRow) stamp(at int) clock.Stamp {
+	var n uint64
+	for i := range 8 {
+		n = n<<8 | uint64(p[at+i])
+	}
+	return clock.Stamp(n)
+}
+
+// pack appends the packed form of a row to into. facets holds the row's key codes for each facet.
+func pack(into []byte, row *Row, kind, space uint32, moments []clock.Stamp, facets [][]uint32) []byte {
+	into = append(into, row.ID[:]...)
+	for _, stamp := range []clock.Stamp{row.Created, row.Changed, row.Edited, row.Due} {
+		into = binary.BigEndian.AppendUint64(into, uint64(stamp))
+	}
+	pending := byte(0)
+	if row.Pending {
+		pending = 1
+	}
+	into = append(into, pending)
+	for _, n := range []int{row.Conflicts, row.Parked, int(kind), int(space)} {
+		into = binary.AppendUvarint(into, uint64(n))
+	}
+	for _, text := range []string{row.Number, row.Provisional, row.Title} {
+		into = binary.AppendUvarint(into, uint64(len(text)))
+		into = append(into, text...)
+	}
+	for _, moment := range moments {
+		into = binary.AppendUvarint(into, uint64(moment))
+	}
+	for _, codes := range facets {
+		into = binary.AppendUvarint(into, uint64(len(codes)))
+		for _, code := range codes {
+			into = binary.AppendUvarint(into, uint64(code))
+		}
+	}
+	return into
+}
+
+// decoder reads varints and strings from a packed row. Malformed input, which can only come from a snapshot file, sets malformed.
+type decoder struct {
+	rest      string
+	malformed bool
+}
+
+func (u *decoder) readUint64() uint64 {
+	var n uint64
+	for i := 0; i < len(u.rest) && i < binary.MaxVarintLen64; i++ {
+		b := u.rest[i]
+		n |= uint64(b&0x7f) << (7 * i)
+		if b < 0x80 {
+			u.rest = u.rest[i+1:]
+			return n
+		}
+	}
+	u.rest, u.malformed = "", true
+	return 0
+}
+
+// readUint32 reads a count or a code.
+func (u *decoder) readUint32() uint32 {
+	n := u.readUint64()
+	if n > math.MaxInt32 {
+		u.rest, u.malformed = "", true
+		return 0
+	}
+	return uint32(n)
+}
+
+func (u *decoder) readString() string {
+	length := u.readUint64()
+	if length > uint64(len(u.rest)) {
+		u.rest, u.malformed = "", true
+		return ""
+	}
+	text := u.rest[:length]
+	u.rest = u.rest[length:]
+	return text
+}
+
+// unpack returns a packed row as lists show it. Its strings share memory with the packed row.
+func (t *Table) unpack(p packedRow) Row {
+	u := decoder{rest: string(p[headerBytes:])}
+	row := Row{
+		ID: p.id(), Created: p.stamp(createdOffset), Changed: p.stamp(changedOffset), Edited: p.stamp(editedOffset), Due: p.stamp(dueOffset), Pending: u.readUint64() > 0,
+	}
+	row.Conflicts, row.Parked = int(u.readUint32()), int(u.readUint32())
+	row.Kind, row.Space = t.kinds.keys[u.readUint32()], record.Space(t.spaces.keys[u.readUint32()])
+	row.Number, row.Provisional, row.Title = u.readString(), u.readString(), u.readString()
+	row.stamps = u.rest
+	for range t.spec.StampColumns {
+		u.readUint64()
+	}
+	row.facets = u.rest
+	return row
+}
+
+// stampColumn returns the row's value in the StampColumn with the given index.
+func (r *Row) stampColumn(place int) clock.Stamp {
+	u := decoder{rest: r.stamps}
+	for range place {
+		u.readUint64()
+	}
+	return clock.Stamp(u.readUint64())
+}
+
+// eachCode calls yield for each key code in the packed facets of a row, in order.
+func eachCode(facets string, yield func(facet int, code uint32)) {
+	u := decoder{rest: facets}
+	for facet := 0; len(u.rest) > 0; facet++ {
+		for range u.readUint32() {
+			yield(facet, u.readUint32())
+		}
+	}
+}
+
+// codesOf returns the key codes of one facet from the packed facets of a row.
+func codesOf(facets string, wanted int) []uint32 {
+	u := decoder{rest: facets}
+	for range wanted {
+		for range u.readUint32() {
+			u.readUint32()
+		}
+	}
+	codes := make([]uint32, u.readUint32())
+	for i := range codes {
+		codes[i] = u.readUint32()
+	}
+	return codes
+}

@@ -1,0 +1,231 @@
+package query
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+
+	"github.com/RoaringBitmap/roaring/v2"
+
+	"holdfast/backend/engine/record"
+)
+
+// ErrSnapshotMismatch is returned by Restore for an intact snapshot that does not apply to these tables.
+var ErrSnapshotMismatch = errors.New("the file holds other lists")
+
+// snapshotFormat must change whenever the file layout changes, or the way in which rows are derived from records.
+const snapshotFormat = "6"
+
+// layoutFingerprint describes everything besides the records that the rows of a snapshot depend on.
+func (t *Tables) layoutFingerprint() string {
+	var shape strings.Builder
+	shape.WriteString(snapshotFormat)
+	for _, table := range t.tables() {
+		fmt.Fprint(&shape, ";", table.spec.Kinds)
+		for _, moment := range table.spec.StampColumns {
+			fmt.Fprint(&shape, "/", moment.Name)
+		}
+		for _, facet := range table.spec.Facets {
+			fmt.Fprint(&shape, ",", facet.Name)
+		}
+	}
+	return shape.String()
+}
+
+// Save writes a snapshot of all rows, encrypted if there is a key. The note lets Restore decide whether the snapshot still applies.
+// Updates continue meanwhile, and those made during the call may or may not be included.
+func (t *Tables) Save(to io.Writer, key []byte, note string) error {
+	w, err := newBlockWriter(to, key)
+	if err != nil {
+		return err
+	}
+	w.writeString(t.layoutFingerprint())
+	w.writeString(note)
+	t.former.save(w)
+	t.relations.save(w)
+	for _, table := range t.tables() {
+		table.save(w)
+	}
+	return w.finish()
+}
+
+// Restore fills empty tables from a snapshot that Save wrote, if accept approves its note. After an error the tables are empty.
+func (t *Tables) Restore(from io.Reader, key []byte, accept func(note string) bool) error {
+	r, err := newBlockReader(from, key)
+	if err != nil {
+		return err
+	}
+	if shape := r.readString(); r.err == nil && shape != t.layoutFingerprint() {
+		return ErrSnapshotMismatch
+	}
+	if note := r.readString(); r.err == nil && !accept(note) {
+		return ErrSnapshotMismatch
+	}
+	t.former.restore(r)
+	t.relations.restore(r)
+	for _, table := range t.tables() {
+		table.restore(r)
+	}
+	if err = r.finish(); err != nil {
+		t.former.clear()
+		t.relations.clear()
+		for _, table := range t.tables() {
+			table.clearWithLock()
+		}
+	}
+	return err
+}
+
+// clearWithLock removes all rows while holding the table's lock.
+func (t *Table) clearWithLock() {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.clear()
+}
+
+// save writes the table's current state. Packed rows and keys are immutable, so only the slices of them are copied under the lock.
+func (t *Table) save(w *blockWriter) {
+	t.mu.RLock()
+	names := [][]string{t.kinds.keys, t.spaces.keys}
+	for i := range t.facets {
+		names = append(names, t.snapshotKeys(i))
+	}
+	rows := make([]packedRow, 0, len(t.index))
+	for it := t.live.Iterator(); it.HasNext(); {
+		rows = append(rows, *t.rows.at(it.Next()))
+	}
+	t.mu.RUnlock()
+	for _, keys := range names {
+		w.writeStrings(keys)
+	}
+	w.writeInt(len(rows))
+	for _, row := range rows {
+		w.writeString(string(row))
+	}
+}
+
+// snapshotKeys returns a facet's keys in the order of their codes. A key that no row has any more may belong to erased data, so it is
+// replaced by a placeholder.
+func (t *Table) snapshotKeys(facet int) []string {
+	keys := slices.Clone(t.facets[facet].keys)
+	for code, key := range keys {
+		if key != None && !t.isKeyInUse(facet, code) {
+			keys[code] = "\xff" + strconv.Itoa(code) // no valid text starts with this byte
+		}
+	}
+	return keys
+}
+
+func (t *Table) restore(r *blockReader) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.kinds.restore(r)
+	t.spaces.restore(r)
+	for i := range t.facets {
+		t.facets[i].restore(r)
+		for range t.facets[i].keys {
+			t.facets[i].bitmaps = append(t.facets[i].bitmaps, roaring.New())
+		}
+	}
+	count := r.readInt()
+	for range count {
+		row := packedRow(r.readString())
+		if r.err != nil {
+			return
+		}
+		if !t.isValidRow(row) {
+			r.err = errDamaged
+			return
+		}
+		*t.rows.at(t.rows.grow()) = row
+	}
+	// Building the id index and building the bitmaps dominate startup with many records. They share no state, so they run in parallel.
+	var indexing sync.WaitGroup
+	indexing.Go(func() {
+		t.index = make(map[record.ID]uint32, count)
+		for at := range uint32(count) {
+			t.index[t.rows.at(at).id()] = at
+		}
+	})
+	for at := range uint32(count) {
+		t.indexRow(at, true)
+	}
+	indexing.Wait()
+	if len(t.index) != count {
+		r.err = errDamaged // a record occurs twice
+	}
+}
+
+// isValidRow reports whether a row read from a snapshot is well formed for this table.
+func (t *Table) isValidRow(row packedRow) bool {
+	if len(row) < headerBytes {
+		return false
+	}
+	u := decoder{rest: string(row[headerBytes:])}
+	for range 3 {
+		u.readUint32() // pending, conflicts, parked
+	}
+	if int(u.readUint32()) >= len(t.kinds.keys) || int(u.readUint32()) >= len(t.spaces.keys) {
+		return false
+	}
+	for range 3 {
+		u.readString()
+	}
+	for range t.spec.StampColumns {
+		u.readUint64()
+	}
+	for i := range t.facets {
+		for n := u.readUint32(); n > 0 && !u.malformed; n-- {
+			if int(u.readUint32()) >= len(t.facets[i].keys) {
+				return false
+			}
+		}
+	}
+	return !u.malformed && u.rest == ""
+}
+
+func (d *dictionary) restore(r *blockReader) {
+	d.keys = r.readStrings()
+	d.codes = make(map[string]uint32, len(d.keys))
+	for code, key := range d.keys {
+		d.codes[key] = uint32(code)
+	}
+	if len(d.codes) != len(d.keys) && r.err == nil {
+		r.err = errDamaged
+	}
+}
+
+func (f *formerNumbers) save(w *blockWriter) {
+	f.mu.RLock()
+	of := maps.Clone(f.byRecord)
+	f.mu.RUnlock()
+	w.writeInt(len(of))
+	for id, numbers := range of {
+		w.writeString(string(id[:]))
+		w.writeStrings(numbers)
+	}
+}
+
+func (f *formerNumbers) restore(r *blockReader) {
+	for n := r.readInt(); n > 0 && r.err == nil; n-- {
+		id := r.readString()
+		numbers := slices.Clip(r.readStrings())
+		if len(id) == idBytes {
+			f.set(record.ID([]byte(id)), numbers)
+		} else if r.err == nil {
+			r.err = errDamaged
+		}
+	}
+}
+
+func (f *formerNumbers) clear() {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	clear(f.byRecord)
+	f.revision++
+}

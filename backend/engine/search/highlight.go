@@ -1,0 +1,82 @@
+package search
+
+import (
+	"iter"
+	"slices"
+	"strings"
+	"unicode/utf8"
+)
+
+// Highlights yields the start and end byte offsets of each word in text that matches the request. Words that match only with a typo are
+// not included.
+func Places(text, request string) iter.Seq2[int, int] {
+	var wanted []queryWord
+	for _, d := range parseQuery(request) {
+		for i, word := range d.words {
+			wanted = append(wanted, queryWord{word, d.allowPrefix && i == len(d.words)-1})
+		}
+	}
+	return func(yield func(int, int) bool) {
+		var s tokenizer
+		for at := 0; at < len(text); {
+			length := wordLength(text[at:])
+			meets := false
+			if length > 0 && slices.ContainsFunc(wanted, func(a queryWord) bool { return a.mayMatch(text[at:]) }) {
+				s.tokenize(text[at:at+length], func(word []byte, _ tokenKind) {
+					meets = meets || slices.ContainsFunc(wanted, func(a queryWord) bool { return a.matches(word) })
+				})
+			}
+			if meets && !yield(at, at+length) {
+				return
+			}
+			if at += length; length == 0 {
+				_, size := utf8.DecodeRuneInString(text[at:])
+				at += size
+			}
+		}
+	}
+}
+
+// queryWord is one word of a request.
+type queryWord struct {
+	word        spellings
+	allowPrefix bool
+}
+
+// mayMatch is a cheap test on the first byte that rules out most words.
+func (a queryWord) mayMatch(text string) bool {
+	return text[0] >= utf8.RuneSelf || text[0] == '0' || asciiLetters[text[0]] == a.word[0][0]
+}
+
+func (a queryWord) matches(word []byte) bool {
+	for _, spelling := range a.word {
+		if string(word) == spelling || a.allowPrefix && strings.HasPrefix(string(word), spelling) {
+			return true
+		}
+	}
+	return false
+}
+
+// wordLength returns the length in bytes of the word at the start of text, including a trailing + or #, or 0 if text starts with no
+// word.
+func wordLength(text string) int {
+	end := 0
+	for end < len(text) {
+		if c := text[end]; c < utf8.RuneSelf {
+			if asciiLetters[c] == 0 {
+				break
+			}
+			end++
+			continue
+		}
+		r, size := utf8.DecodeRuneInString(text[end:])
+		if fold(r).plain == "" && (end == 0 || !isAccent(r)) {
+			break
+		}
+		end += size
+	}
+	for end > 0 && end < len(text) && (text[end] == '+' || text[end] == '#') {
+		end++
+	}
+	return end
+}

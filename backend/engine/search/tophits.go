@@ -1,0 +1,55 @@
+package search
+
+import (
+	"cmp"
+	"slices"
+
+	"holdfast/backend/engine/record"
+)
+
+// scoredHit is a document that matches every clause of a query.
+type scoredHit struct {
+	id      record.ID
+	score   uint32
+	changed uint32
+}
+
+// compareHits orders hits by descending score, then by the most recent change, then by id.
+func compareHits(a, b scoredHit) int {
+	return cmp.Or(cmp.Compare(b.score, a.score), cmp.Compare(b.changed, a.changed), slices.Compare(a.id[:], b.id[:]))
+}
+
+// topHits keeps the best limit hits of those added to it.
+type topHits struct {
+	limit int
+	hits  []scoredHit
+	worst scoredHit // the last hit kept at the previous sort; anything that ranks below it is ignored
+	full  bool
+}
+
+// sortSlack is how many hits beyond the limit are collected before they are sorted and trimmed.
+const sortSlack = 256
+
+func (b *topHits) add(f scoredHit) {
+	if b.full && compareHits(f, b.worst) >= 0 {
+		return
+	}
+	if b.hits = append(b.hits, f); len(b.hits) >= b.limit+sortSlack {
+		b.sort()
+	}
+}
+
+// excludes reports whether a document with this score and change time cannot be a top hit. It saves looking up the id.
+func (b *topHits) excludes(score, changed uint32) bool {
+	return b.full && (score < b.worst.score || score == b.worst.score && changed < b.worst.changed)
+}
+
+// sort sorts the hits, trims them to the limit and returns them.
+func (b *topHits) sort() []scoredHit {
+	slices.SortFunc(b.hits, compareHits)
+	if len(b.hits) >= b.limit {
+		b.hits = b.hits[:b.limit]
+		b.worst, b.full = b.hits[b.limit-1], true
+	}
+	return b.hits
+}
