@@ -69,6 +69,7 @@ func WithSample() Option { return func(o *options) { o.site.Sample = true } }
 func Joinable() Option { return func(o *options) { o.joinable = true } }
 
 // New marks the test as parallel and returns the only device of a new site. Its clock follows real time unless an option freezes it.
+// Sites with the same options are clones, so their first records have the same ids.
 func New(t testing.TB, with ...Option) *App {
 	t.Helper()
 	Parallel(t)

@@ -119,7 +119,7 @@ func TestAnExportComesWhole(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	into := apptest.New(t)
+	into := apptest.New(t, apptest.Joinable()) // not a clone, whose Ana would have the same id
 	if result := into.Import(t, export.String()).Result; result.Failed > 0 || result.Create["file"] != 1 ||
 		result.Create[identity.Person]+result.Create[identity.Site] > 0 {
 		t.Errorf("the import did %+v", result)

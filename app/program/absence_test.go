@@ -1,6 +1,7 @@
 package program
 
 import (
+	"fmt"
 	"log/slog"
 	"sync/atomic"
 	"testing"
@@ -8,6 +9,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/prefs"
+	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
 )
 
@@ -57,7 +59,10 @@ func TestADeviceThatWasAwayFor400DaysLosesNothing(t *testing.T) {
 	lyon := record.SiteSpace("LYO")
 	save := func(at *Program, count int) []record.EditID { return saveTickets(t, at, count) }
 	save(p, 10)
-	come(t, func() bool { return other.entered().store.Frontier(lyon).Commit >= 10 })
+	waittest.For(t, "commit 10 on the other device", func() (any, bool) {
+		commit := other.entered().store.Frontier(lyon).Commit
+		return commit, commit >= 10
+	})
 	if err := other.Services().Sync.Pause(); err != nil {
 		t.Fatal(err)
 	}
@@ -65,14 +70,14 @@ func TestADeviceThatWasAwayFor400DaysLosesNothing(t *testing.T) {
 	stood := other.entered().store.Frontier(lyon).Commit
 	shutAt(t, other)
 	save(p, 100)
-	come(t, func() bool { return p.entered().store.PendingCount() == 0 })
+	waitCommitted(t, p)
 	shutAt(t, p)
 
 	passed.Store(int64(400 * 24 * time.Hour))
 	p = open(home)
-	come(t, func() bool {
+	waittest.For(t, "the log to be trimmed", func() (any, bool) {
 		start, err := p.entered().store.LogStart(lyon)
-		return err == nil && start > stood+1
+		return start, err == nil && start > stood+1
 	})
 	other = open(away)
 	if got := other.entered().store.PendingCount(); got != 300 {
@@ -81,9 +86,9 @@ func TestADeviceThatWasAwayFor400DaysLosesNothing(t *testing.T) {
 	if err := other.Services().Sync.Resume(); err != nil {
 		t.Fatal(err)
 	}
-	come(t, func() bool {
+	waittest.For(t, "the device to catch up", func() (any, bool) {
 		s := other.entered().store
-		return s.PendingCount() == 0 && s.Frontier(lyon).Commit > stood && s.Frontier(lyon) == p.entered().store.Frontier(lyon)
+		return fmt.Sprintf("%d tentative edits, frontier %+v", s.PendingCount(), s.Frontier(lyon)), s.PendingCount() == 0 && s.Frontier(lyon).Commit > stood && s.Frontier(lyon) == p.entered().store.Frontier(lyon)
 	})
 	for _, id := range waiting {
 		if outcome, decided := other.entered().store.Outcome(id); !decided || outcome.Result != record.Applied {

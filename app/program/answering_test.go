@@ -9,6 +9,7 @@ import (
 	"holdfast/app/cluster"
 	"holdfast/app/recovery"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/waittest"
 )
 
 // TestNobodyRecoversWhileNodesAnswer closes a desktop whose node is well, and tries to begin the cluster anew on it, and from a backup.
@@ -21,7 +22,10 @@ func TestNobodyRecoversWhileNodesAnswer(t *testing.T) {
 	}
 	folder := t.TempDir()
 	desktop := joined(t, p, folder)
-	come(t, func() bool { return desktop.entered().store.Frontier("org") == p.entered().store.Frontier("org") })
+	waittest.For(t, "the desktop to catch up", func() (any, bool) {
+		frontier := desktop.entered().store.Frontier("org")
+		return frontier, frontier == p.entered().store.Frontier("org")
+	})
 	shutAt(t, desktop)
 	if _, err := recovery.Recover(t.Context(), ForRecovery(quietly(folder)), recovery.Recovering{Key: key}); !fault.Is(err, recovery.NodesAnswer) ||
 		!strings.Contains(fault.SentenceOf(err), cluster.DefaultDeviceName()) {
@@ -59,9 +63,9 @@ func TestADeviceIsNamed(t *testing.T) {
 	if err := p.Services().Sync.Rename(t.Context(), id, " Ward 3 "); err != nil {
 		t.Fatal(err)
 	}
-	come(t, func() bool { // also where the certificate has another name
+	waittest.For(t, "a peer named Ward 3", func() (any, bool) {
 		peers := p.Services().Sync.Status().Peers
-		return len(peers) == 1 && peers[0].Name == "Ward 3"
+		return peers, len(peers) == 1 && peers[0].Name == "Ward 3"
 	})
 }
 

@@ -45,6 +45,6 @@ func BenchmarkChangeTogether(b *testing.B) {
 		single := time.Since(start) * count / alone
 		b.ReportMetric(whole.Seconds(), "s/10,000")
 		b.ReportMetric(float64(single)/float64(whole), "times-one-by-one")
-		agreed(b, p)
+		waitCommitted(b, p)
 	}
 }

@@ -9,26 +9,17 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
 )
 
-// untilStatus waits until sharing stands as wanted.
-func untilStatus(t *testing.T, p *Program, so func(api.SyncStatus) bool) api.SyncStatus {
+// waitForSyncStatus waits until sharing stands as wanted.
+func waitForSyncStatus(t *testing.T, p *Program, condition string, accept func(api.SyncStatus) bool) api.SyncStatus {
 	t.Helper()
-	changes, done := p.site.sharing.Syncer().Changes()
-	defer done()
-	patience := time.After(time.Minute)
-	for {
+	return waittest.For(t, condition, func() (api.SyncStatus, bool) {
 		status := p.site.sharing.Status()
-		if so(status) {
-			return status
-		}
-		select {
-		case <-changes:
-		case <-patience:
-			t.Fatalf("sharing never stood as wanted: %+v", status)
-		}
-	}
+		return status, accept(status)
+	})
 }
 
 // skewed gives what a device says of a clock that does not fit.
@@ -65,7 +56,7 @@ func tenYearsOff(t *testing.T, off time.Duration) {
 	if _, err := q.Join(t.Context(), api.Joining{Invite: invite.Text, Person: "Ben"}); err != nil {
 		t.Fatal(err)
 	}
-	untilStatus(t, q, func(s api.SyncStatus) bool { return s.State == "up_to_date" })
+	waitForSyncStatus(t, q, "the device to be up to date", func(s api.SyncStatus) bool { return s.State == "up_to_date" })
 	sharing := q.Services().Sync
 	if err := sharing.Pause(); err != nil {
 		t.Fatal(err)
@@ -75,7 +66,7 @@ func tenYearsOff(t *testing.T, off time.Duration) {
 	if err := sharing.Resume(); err != nil {
 		t.Fatal(err)
 	}
-	said := skewed(untilStatus(t, q, func(s api.SyncStatus) bool { return skewed(s) != "" }))
+	said := skewed(waitForSyncStatus(t, q, "a warning about the clock", func(s api.SyncStatus) bool { return skewed(s) != "" }))
 	if !strings.Contains(said, clock.wall().Format("2006")) || !strings.Contains(said, "Set the wrong one right") {
 		t.Errorf("the desktop does not say what is wrong and what to do: %s", said)
 	}
@@ -89,7 +80,7 @@ func tenYearsOff(t *testing.T, off time.Duration) {
 	if err := sharing.Resume(); err != nil {
 		t.Fatal(err)
 	}
-	until(t, q, func() bool { return q.site.store.PendingCount() == 0 })
+	waitCommitted(t, q)
 	checkShared(t, p, made, off)
 }
 

@@ -8,6 +8,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/app/remote/remotetest"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/waittest"
 	integrationapi "holdfast/backend/itsm/integration/httpapi"
 )
 
@@ -16,9 +17,9 @@ func connect(t testing.TB, p *Program, kind string, fields facts) string {
 	fields["title"] = "Northlake IT"
 	fields["trusted_certificate"], _ = remotetest.Certificate()
 	id := asked[api.RecordView](t, p, "POST", "/records/"+kind, facts{"fields": fields}).ID
-	agreed(t, p)
+	waitCommitted(t, p)
 	asked[integrationapi.ConnectionSecret](t, p, "POST", "/connections/"+id+"/secret", facts{"secret": remotetest.Password})
-	agreed(t, p)
+	waitCommitted(t, p)
 	return id
 }
 
@@ -36,9 +37,9 @@ func TestANodeThatComesLaterGetsTheSecret(t *testing.T) {
 	}
 	mailbox := first.site.desk.Shelf().One(uuid.MustParse(id))
 	for _, node := range []*Program{second, third} {
-		until(t, node, func() bool {
+		waittest.Equal(t, "the secret that the node decrypts", remotetest.Password, func() string {
 			secret, _ := node.site.connector.Secret(mailbox)
-			return secret == remotetest.Password
+			return secret
 		})
 	}
 	caughtUp(t, desktop, first)

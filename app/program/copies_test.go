@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
 )
 
@@ -20,7 +21,7 @@ func TestAdministratorsAreToldOfACopiedDevice(t *testing.T) {
 	first := filepath.Join(t.TempDir(), "first")
 	a := joined(t, p, first)
 	reportOnly(t, a) // both copies go on behind it
-	come(t, func() bool { return a.site.store.PendingCount() == 0 })
+	waitCommitted(t, a)
 	id := a.folder.Device.ID().String()
 	shutAt(t, a)
 	// A copied disk keeps the folder's number, by which a copied folder would be known: so the two copies take turns in one folder.
@@ -57,13 +58,17 @@ func TestAdministratorsAreToldOfACopiedDevice(t *testing.T) {
 		}
 	}
 	one := meet()
-	come(t, agreed(made[0]))
+	waittest.True(t, "the first edit to be committed", agreed(made[0]))
 	shutAt(t, one)
 	swap(t, filepath.Join(first, "store"), aside)
 	b := meet() // it hears of the other copy's work, and does its own once more under another name
 	defer shutAt(t, b)
-	come(t, agreed(made[1]))
-	come(t, func() bool { return told(p, "device_copied").Sentence != "" && told(b, "copied").Sentence != "" })
+	waittest.True(t, "the second edit to be committed", agreed(made[1]))
+	waittest.For(t, "both notices of the copy", func() (any, bool) {
+		onNode := told(p, "device_copied").Sentence
+		onCopy := told(b, "copied").Sentence
+		return []string{onNode, onCopy}, onNode != "" && onCopy != ""
+	})
 	if said := told(p, "device_copied"); said.OK || !strings.Contains(said.Sentence, "Two copies of the device") || said.About == "" {
 		t.Errorf("the administrator is told %+v", said)
 	}
@@ -77,7 +82,11 @@ func TestAdministratorsAreToldOfACopiedDevice(t *testing.T) {
 		}
 	}
 	asked[api.RecordView](t, p, http.MethodPost, "/records/"+id+"/changes", settled)
-	come(t, func() bool { return told(p, "device_copied").Sentence == "" && told(b, "copied").Sentence == "" })
+	waittest.For(t, "both notices to end", func() (any, bool) {
+		onNode := told(p, "device_copied").Sentence
+		onCopy := told(b, "copied").Sentence
+		return []string{onNode, onCopy}, onNode == "" && onCopy == ""
+	})
 }
 
 // swap exchanges what two folders hold.

@@ -29,7 +29,7 @@ func BenchmarkManyDevices(b *testing.B) {
 			}
 			everywhere := func(made ...record.ID) {
 				for _, p := range desktops {
-					until(b, p, func() bool {
+					awaitStore(b, p, func() bool {
 						return !slices.ContainsFunc(made, func(id record.ID) bool {
 							state, err := p.site.store.Committed(id)
 							return err != nil || state == nil
@@ -38,7 +38,7 @@ func BenchmarkManyDevices(b *testing.B) {
 				}
 			}
 			for _, p := range desktops {
-				until(b, p, func() bool { return known(p, desktops[count-1].site.actor().Person) })
+				awaitStore(b, p, func() bool { return known(p, desktops[count-1].site.actor().Person) })
 			}
 			joining := time.Since(begun)
 			write := func(p *Program) record.ID {

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"holdfast/app/drafts"
+	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 )
@@ -35,8 +36,8 @@ func TestADraftOfWhatWasRemovedForGoodGoesToo(t *testing.T) {
 	if _, err := p.site.desk.Redact(t.Context(), p.site.actor(), made, desk.Removal{Field: "title", Why: "It was a secret"}); err != nil {
 		t.Fatal(err)
 	}
-	come(t, func() bool {
+	waittest.For(t, "only the draft of the description to be left", func() (any, bool) {
 		left, err := p.Drafts().All()
-		return err == nil && len(left) == 1 && left[0].Key == made.String()+"/description"
+		return left, err == nil && len(left) == 1 && left[0].Key == made.String()+"/description"
 	})
 }

@@ -18,6 +18,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/app/scheduler"
 	"holdfast/backend/core/limit"
+	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
@@ -132,37 +133,7 @@ func fillWith(b testing.TB, p *Program, from, count int, made func(b testing.TB,
 			b.Fatal(err)
 		}
 	}
-	agreed(b, p)
-}
-
-// agreed waits until nothing is tentative and the lists show it.
-func agreed(b testing.TB, p *Program) {
-	b.Helper()
-	until(b, p, func() bool { return p.site.store.PendingCount() == 0 })
-}
-
-// until waits until it is so. It looks again with each change of p's store, and now and then, as what follows a change may take a moment longer. A test gives
-// up after some minutes.
-func until(b testing.TB, p *Program, so func() bool) {
-	b.Helper()
-	changes := p.site.store.Subscribe(1)
-	defer changes.Close()
-	look := time.NewTicker(100 * time.Millisecond)
-	defer look.Stop()
-	var patience <-chan time.Time
-	if _, measured := b.(*testing.B); !measured {
-		patience = time.After(3 * time.Minute)
-	}
-	for !so() {
-		select {
-		case <-changes.C():
-		case <-look.C:
-		case <-patience:
-			b.Fatal("it never came to be so")
-		case <-b.Context().Done():
-			b.Fatal("it never came to be so")
-		}
-	}
+	waitCommitted(b, p)
 }
 
 // BenchmarkStart measures from the start until lists and search can be used, on a folder that is built once and kept: see stocked.
@@ -291,7 +262,10 @@ func caughtUp(b testing.TB, p, other *Program) {
 	b.Helper()
 	for _, space := range []record.Space{record.Organisation, record.SiteSpace(p.site.actor().Site)} {
 		want := other.site.store.Frontier(space).Commit
-		until(b, p, func() bool { return p.site.store.Frontier(space).Commit >= want })
+		waittest.For(b, fmt.Sprintf("commit %d of %s", want, space), func() (any, bool) {
+			commit := p.site.store.Frontier(space).Commit
+			return commit, commit >= want
+		})
 	}
 }
 
@@ -317,7 +291,7 @@ func retitle(b testing.TB, p *Program, count, together int) {
 		if _, err := p.site.store.Append(b.Context(), step...); err != nil {
 			b.Fatal(err)
 		}
-		agreed(b, p)
+		waitCommitted(b, p)
 	}
 }
 
@@ -339,10 +313,7 @@ func BenchmarkSeen(b *testing.B) {
 		if err != nil {
 			b.Fatal(err)
 		}
-		until(b, p, func() bool {
-			state, err := p.site.store.View(id)
-			return err == nil && state != nil
-		})
+		awaitStore(b, p, func() bool { return known(p, id) })
 		took = append(took, time.Since(start))
 	}
 	slices.Sort(took)

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/ticket"
 )
@@ -24,7 +25,10 @@ func BenchmarkFirstSync(b *testing.B) {
 				start := time.Now()
 				other := joined(b, p, b.TempDir())
 				listed := func(least int) float64 {
-					until(b, other, func() bool { return other.site.tables.For(ticket.Incident).Len() >= least })
+					waittest.For(b, "the tickets to be listed", func() (any, bool) {
+						listed := other.site.tables.For(ticket.Incident).Len()
+						return listed, listed >= least
+					})
 					return float64(time.Since(start).Milliseconds())
 				}
 				b.ReportMetric(listed(1), "first-ms")
@@ -44,7 +48,7 @@ func TestOpenTicketsAreForemost(t *testing.T) {
 	const count = 300
 	fill(t, p, count)
 	tickets := p.site.tables.For(ticket.Incident)
-	until(t, p, func() bool { return tickets.Len() == count })
+	waittest.Equal(t, "the number of listed tickets", count, func() int { return tickets.Len() })
 	first := p.site.lists.SyncFirst(p.site.tables, record.SiteSpace("LYO"))
 	open := 0
 	err := p.site.store.EachView(t.Context(), func(state *record.State) error {

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
@@ -73,13 +74,13 @@ func edited(t *testing.T, p *Program, id record.ID, mutations ...record.Mutation
 	if _, err := p.site.desk.Change(t.Context(), p.site.actor(), desk.Intent{Record: id, Mutations: mutations}); err != nil {
 		t.Fatal(err)
 	}
-	until(t, p, func() bool { return p.site.store.PendingCount() == 0 })
+	waitCommitted(t, p)
 }
 
 // untilListed waits until the lists show what the store has, which they follow by themselves.
 func untilListed(t *testing.T, p *Program) {
 	t.Helper()
-	until(t, p, func() bool { return listed(t, p) })
+	waittest.True(t, "the list to show the status of every incident", func() bool { return listed(t, p) })
 }
 
 func listed(t *testing.T, p *Program) bool {
@@ -148,13 +149,13 @@ func urgent(t *testing.T, p *Program, id record.ID) {
 	t.Helper()
 	edited(t, p, id, record.Mutation{Op: record.OpSet, Field: trait.FieldImpact, Value: record.Text("1")},
 		record.Mutation{Op: record.OpSet, Field: trait.FieldUrgency, Value: record.Text("1")})
-	until(t, p, func() bool { return dueIn(p, id) == 15*time.Minute })
+	waittest.Equal(t, "the time until the ticket is due", 15*time.Minute, func() time.Duration { return dueIn(p, id) })
 }
 
 // figured gives a figure's total and rows as people read them.
 func figured(t *testing.T, p *Program, question string) string {
 	t.Helper()
-	agreed(t, p)
+	waitCommitted(t, p)
 	report := shownBy[reportingapi.Report](t, p, "/reports/"+question)
 	said := "|" + report.Text + "|"
 	for _, row := range report.Rows {

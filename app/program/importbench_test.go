@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/waittest"
 )
 
 // BenchmarkImport measures a file of 20,000 tickets of the real shape brought into a new site as a person does it: the file handed over, checked, then carried
@@ -18,7 +19,7 @@ func BenchmarkImport(b *testing.B) {
 		start := time.Now()
 		imported(b, p, file, count)
 		done := time.Since(start)
-		agreed(b, p)
+		waitCommitted(b, p)
 		b.ReportMetric(count/done.Seconds(), "tickets/s")
 		b.ReportMetric(count/time.Since(start).Seconds(), "agreed/s")
 		shutAt(b, p)
@@ -113,12 +114,13 @@ func BenchmarkLookAtOverdue(b *testing.B) {
 	p := founded(b, b.TempDir())
 	defer shutAt(b, p)
 	imported(b, p, exported(b, count), count)
-	until(b, p, func() bool { return p.site.store.PendingCount() == 0 && p.site.tables.For("incident").Len() == count })
+	waitCommitted(b, p)
+	waittest.Equal(b, "the number of listed tickets", count, p.site.tables.For("incident").Len)
 	for range 2 { // what was proposed at first is looked at once more
 		if err := p.RunJob(b.Context(), "sla-breaches"); err != nil {
 			b.Fatal(err)
 		}
-		agreed(b, p)
+		waitCommitted(b, p)
 	}
 	for b.Loop() {
 		if err := p.RunJob(b.Context(), "sla-breaches"); err != nil {

@@ -3,11 +3,13 @@ package program
 import (
 	"bytes"
 	"context"
+	"fmt"
 	"testing"
 
 	"holdfast/app/scheduler"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/limit"
+	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
 	"holdfast/backend/itsm"
@@ -64,12 +66,12 @@ func TestAPersonWorksWhileAnImportRuns(t *testing.T) {
 	made, last := 0, 0
 	for goesOn := true; goesOn; {
 		id := reportOnly(t, p)
-		until(t, p, func() bool {
+		waittest.For(t, "the person's ticket to be committed", func() (any, bool) {
 			if waiting := p.site.store.PendingCount(); waiting > onTheWay {
 				t.Fatalf("%d changes wait to be agreed", waiting)
 			}
 			committed, err := p.site.store.Committed(id)
-			return err == nil && committed != nil
+			return fmt.Sprint(p.site.store.PendingCount(), " tentative edits"), err == nil && committed != nil
 		})
 		x, err := imports.Import(running)
 		if err != nil {

@@ -2,12 +2,14 @@ package program
 
 import (
 	"context"
+	"fmt"
 	"os"
 	"sync"
 	"testing"
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/query"
@@ -35,9 +37,9 @@ func twoNodes(t *testing.T, invites func(first *Program) []string) (first, secon
 	if _, err := second.Join(t.Context(), api.Joining{Invite: inviteFor(t, first, "node")}); err != nil {
 		t.Fatal(err)
 	}
-	come(t, func() bool {
+	waittest.For(t, "both nodes to be voters", func() (any, bool) {
 		members, err := first.Services().Sync.Members(t.Context())
-		return err == nil && len(members.Members) == 2 && members.Members[0].Voter && members.Members[1].Voter
+		return members, err == nil && len(members.Members) == 2 && members.Members[0].Voter && members.Members[1].Voter
 	})
 	made = invites(first)
 	shutAt(t, second)
@@ -62,7 +64,10 @@ func TestTwoNodesAreOfferedTheSameInvite(t *testing.T) {
 	})
 	defer shutAt(t, first)
 	defer shutAt(t, second)
-	come(t, func() bool { return !second.site.sharing.Node().Leader().Leader.IsZero() })
+	waittest.For(t, "the second node to know a leader", func() (any, bool) {
+		leader := second.site.sharing.Node().Leader()
+		return leader, !leader.Leader.IsZero()
+	})
 	before := devicesOf(first)
 	for _, text := range invites {
 		var joining sync.WaitGroup
@@ -91,7 +96,11 @@ func TestTwoNodesAreOfferedTheSameInvite(t *testing.T) {
 			}
 		}
 	}
-	come(t, func() bool { return devicesOf(first) == before+rounds && devicesOf(second) == before+rounds })
+	waittest.For(t, fmt.Sprintf("%d devices on both nodes", before+rounds), func() (any, bool) {
+		onFirst := devicesOf(first)
+		onSecond := devicesOf(second)
+		return []int{onFirst, onSecond}, onFirst == before+rounds && onSecond == before+rounds
+	})
 	parked, _, err := first.site.store.Parked(t.Context(), "")
 	if err != nil || len(parked) > 0 {
 		t.Errorf("people are asked about %d changes: %v", len(parked), err)

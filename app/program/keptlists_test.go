@@ -16,6 +16,7 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/core/limit"
+	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
@@ -135,7 +136,7 @@ func remake(t *testing.T, p *Program) []string {
 func keepNow(t *testing.T, p *Program) {
 	t.Helper()
 	followed(t, p)
-	until(t, p, p.site.feed.SaveSnapshot)
+	waittest.True(t, "a list snapshot to be saved", p.site.feed.SaveSnapshot)
 }
 
 // A desktop is closed or killed again and again while it and its site work, cut off from each other or not. What it lists after each start, from the disk and
@@ -149,7 +150,7 @@ func TestListsFromTheDiskAreThoseMadeAnew(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	agreed(t, p)
+	waitCommitted(t, p)
 	folder := t.TempDir()
 	other := joined(t, p, folder)
 	defer func() { shutAt(t, other) }()
@@ -217,7 +218,7 @@ func TestListsFromTheDiskFollowWhatDueTimesHangOn(t *testing.T) {
 				t.Fatal(err)
 			}
 			publish(t, p)
-			agreed(t, p)
+			waitCommitted(t, p)
 		}, false, 4 * time.Minute},
 	} {
 		keepNow(t, p)
@@ -298,5 +299,8 @@ func workedOn(t *testing.T, p *Program, draw *rand.Rand, tickets []record.ID, se
 // followed waits until the lists have taken in what the store told.
 func followed(t *testing.T, p *Program) {
 	t.Helper()
-	until(t, p, func() bool { return p.site.feed.Revision() >= p.site.store.Revision() })
+	waittest.For(t, "the lists to reach the store's revision", func() (any, bool) {
+		revision := p.site.feed.Revision()
+		return revision, revision >= p.site.store.Revision()
+	})
 }

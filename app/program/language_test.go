@@ -6,6 +6,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/app/datafolder"
+	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/query"
 )
 
@@ -19,10 +20,10 @@ func TestASiteBeginsInTheLanguageOfWhoStartsIt(t *testing.T) {
 		if _, err := p.Found(t.Context(), api.FirstSite{Name: "Köln", Code: "CGN", Person: "Ana", Sample: true, Language: language, BerlinCalendar: true}); err != nil {
 			t.Fatal(err)
 		}
-		until(t, p, func() bool {
+		waittest.For(t, "the service "+want.service, func() (any, bool) {
 			services, err := p.Services().Tables.For("service").List(query.Request{Order: query.OrderTitle, Limit: 50})
 			called := func(row query.Row) bool { return row.Title == want.service }
-			return p.site.store.PendingCount() == 0 && err == nil && slices.ContainsFunc(services.Rows, called)
+			return services.Rows, p.site.store.PendingCount() == 0 && err == nil && slices.ContainsFunc(services.Rows, called)
 		})
 		if machine, _ := p.Services().Desk.Machine("incident"); machine.Label("on_hold") != want.state {
 			t.Errorf("%q: a ticket on hold is %q, want %q", language, machine.Label("on_hold"), want.state)

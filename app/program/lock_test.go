@@ -17,6 +17,7 @@ import (
 	"holdfast/app/drafts"
 	"holdfast/app/vault"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/search"
@@ -89,7 +90,7 @@ func report(t *testing.T, p *Program) record.ID {
 	if err != nil {
 		t.Fatal(err)
 	}
-	until(t, p, func() bool { return p.site.store.PendingCount() == 0 })
+	waitCommitted(t, p)
 	return state.ID
 }
 
@@ -202,9 +203,9 @@ func TestAnEncryptedFolderSaysNothing(t *testing.T) {
 func work(t *testing.T, p *Program) record.ID {
 	t.Helper()
 	made := report(t, p)
-	until(t, p, func() bool {
+	waittest.For(t, "the ticket to be searchable", func() (any, bool) {
 		hits, err := p.site.index.Search(t.Context(), search.Request{Text: "fussmatte", Limit: 5})
-		return err == nil && slices.ContainsFunc(hits, func(hit search.Hit) bool { return hit.ID == made })
+		return hits, err == nil && slices.ContainsFunc(hits, func(hit search.Hit) bool { return hit.ID == made })
 	})
 	if err := p.site.index.Settle(t.Context()); err != nil {
 		t.Fatal(err)
@@ -362,7 +363,7 @@ func TestJoiningWithEncryption(t *testing.T) {
 		t.Fatalf("joining gives the recovery code %q: %v", recovery, err)
 	}
 	made := report(t, host)
-	until(t, p, func() bool { return known(p, made) })
+	waittest.True(t, "the ticket to arrive", func() bool { return known(p, made) })
 	shutAt(t, p)
 	complete(t, folder, datafolder.Keys{Recovery: recovery}, made)
 	if found := saying(t, folder); len(found) > 0 {

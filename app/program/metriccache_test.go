@@ -20,7 +20,7 @@ func broughtIn(t testing.TB, p *Program, file string) {
 		t.Fatal(err)
 	}
 	came(t, p.Services().Exchange, running, "done")
-	agreed(t, p)
+	waitCommitted(t, p)
 }
 
 // threeYears gives a table of tickets as another tool would write it.

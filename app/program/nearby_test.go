@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/waittest"
 )
 
 // Whoever begins a site has nobody to look for on the network; with the second device that changes, on both of them and after a start, too.
@@ -21,7 +22,7 @@ func TestTheOnlyDeviceLooksForNobody(t *testing.T) {
 	if second.site.sharing.IsOnlyDevice() {
 		t.Error("a device that joined looks for nobody")
 	}
-	come(t, func() bool { return !first.site.sharing.IsOnlyDevice() })
+	waittest.True(t, "the node to know of the second device", func() bool { return !first.site.sharing.IsOnlyDevice() })
 	shutAt(t, first)
 	first = openAt(t, folder)
 	defer shutAt(t, first)

@@ -29,7 +29,7 @@ func TestPeopleAreToldWhatNeedsANewerVersion(t *testing.T) {
 		record.Mutation{Op: record.OpSet, Record: id, Field: "title", Value: record.Text("VPN drops")},
 		record.Mutation{Op: record.OpTransition, Record: id, Field: "status", Value: record.Text("new")},
 	)
-	until(t, p, func() bool { return p.site.store.PendingCount() == 0 })
+	waitCommitted(t, p)
 	shown := func() ticketapi.TicketView {
 		return asked[ticketapi.TicketView](t, p, http.MethodGet, "/tickets/"+id.String(), nil)
 	}
@@ -44,7 +44,7 @@ func TestPeopleAreToldWhatNeedsANewerVersion(t *testing.T) {
 		t.Fatal("a newer version is needed before one has written anything")
 	}
 	write("edit", record.Mutation{Op: record.OpSet, Record: id, Field: "hull", Value: record.Text("oak")})
-	until(t, p, func() bool { return p.site.store.PendingCount() == 0 })
+	waitCommitted(t, p)
 	if !shown().Newer || waits().Sentence != "" {
 		t.Error("a field that is not known here is shown as if nothing were there, or as a change that waits")
 	}

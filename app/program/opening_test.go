@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/waittest"
 )
 
 // A site that was founded on a desktop takes in nodes as soon as it was started as one, keeps what it has, and goes on as a desktop afterwards.
@@ -45,7 +46,8 @@ func TestASiteOfADesktopTakesInNodes(t *testing.T) {
 		}
 		return count
 	}
-	come(t, func() bool { return voters(p) == 2 && seen(node, before) })
+	waittest.Equal(t, "the number of voters", 2, func() int { return voters(p) })
+	waitForRecord(t, node, before)
 	shutAt(t, p)
 
 	first.Role = Desktop
@@ -54,7 +56,9 @@ func TestASiteOfADesktopTakesInNodes(t *testing.T) {
 	}
 	defer shutAt(t, p)
 	after := report(t, p)
-	come(t, func() bool { return p.site.store.PendingCount() == 0 && seen(node, after) && seen(desktop, after) })
+	waitCommitted(t, p)
+	waitForRecord(t, node, after)
+	waitForRecord(t, desktop, after)
 	if voters(p) != 2 {
 		t.Error("the desktop left the group")
 	}

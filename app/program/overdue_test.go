@@ -16,7 +16,7 @@ func lookOverdue(t *testing.T, p *Program) {
 			t.Fatal(err)
 		}
 	}
-	until(t, p, func() bool { return p.site.store.PendingCount() == 0 })
+	waitCommitted(t, p)
 }
 
 // What a leader has looked at need not be looked at again only because the program was started anew.
@@ -25,7 +25,7 @@ func TestAStartKnowsWhatIsOverdue(t *testing.T) {
 	folder := t.TempDir()
 	p := founded(t, folder)
 	imported(t, p, exported(t, count), count)
-	agreed(t, p)
+	waitCommitted(t, p)
 	untilListed(t, p)
 	lookOverdue(t, p)
 	untilListed(t, p)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 )
@@ -35,8 +36,11 @@ func TestAClockThatRunsBehindIsPutRight(t *testing.T) {
 		}
 		return time.Duration(state.Shown(identity.FieldClockOff).AsInteger()) * time.Second
 	}
-	until(t, p, func() bool { return (off() + time.Hour).Abs() < 5*time.Minute })
-	untilStatus(t, q, func(s api.SyncStatus) bool { return s.Clock.Suspicious && s.State == "up_to_date" })
+	waittest.For(t, "a clock offset of about an hour", func() (any, bool) {
+		offset := off()
+		return offset, (offset + time.Hour).Abs() < 5*time.Minute
+	})
+	waitForSyncStatus(t, q, "a suspicious clock on a synced device", func(s api.SyncStatus) bool { return s.Clock.Suspicious && s.State == "up_to_date" })
 	if err := q.Services().Sync.Pause(); err != nil { // without a network too
 		t.Fatal(err)
 	}
@@ -48,8 +52,8 @@ func TestAClockThatRunsBehindIsPutRight(t *testing.T) {
 	if err := q.Services().Sync.Resume(); err != nil {
 		t.Fatal(err)
 	}
-	until(t, p, func() bool { return off() == 0 })
-	untilStatus(t, q, func(s api.SyncStatus) bool { return !s.Clock.Suspicious })
+	waittest.Equal(t, "the clock offset", 0, func() time.Duration { return off() })
+	waitForSyncStatus(t, q, "the clock to be trusted again", func(s api.SyncStatus) bool { return !s.Clock.Suspicious })
 	if at := writtenAt(t, q, reportOnly(t, q)); time.Since(at).Abs() > 5*time.Minute {
 		t.Errorf("after its clock was set right, what it writes bears %s", at)
 	}

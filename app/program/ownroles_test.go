@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/waittest"
 )
 
 // breakTables damages a closed folder's database so that it has to be begun anew.
@@ -35,9 +36,9 @@ func TestARebuiltDatabaseLeavesAnOfflineTechnicianTheirRole(t *testing.T) {
 	folder := t.TempDir()
 	laptop := joined(t, p, folder)
 	caughtUp(t, laptop, p)
-	until(t, laptop, func() bool { // their own record has come
+	waittest.For(t, "the technician's own record to arrive", func() (any, bool) {
 		state, err := laptop.site.store.View(laptop.site.actor().Person)
-		return err == nil && state != nil
+		return state, err == nil && state != nil
 	})
 	reportOnly(t, laptop)
 	shutAt(t, laptop)

@@ -24,7 +24,7 @@ func TestWhoeverWritesMuchGoesOnWhereNobodyAgrees(t *testing.T) {
 	founder := founded(t, t.TempDir())
 	p := joined(t, founder, t.TempDir())
 	defer shutAt(t, p)
-	agreed(t, p)
+	waitCommitted(t, p)
 	shutAt(t, founder)
 	writer := &scheduler.PacedStore{Store: p.site.store, Patience: 10 * time.Millisecond}
 	person := p.site.actor().Person

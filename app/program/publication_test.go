@@ -3,10 +3,10 @@ package program
 import (
 	"strings"
 	"testing"
-	"time"
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/identity"
@@ -43,16 +43,16 @@ func publish(t *testing.T, p *Program) api.Publication {
 func promote(t *testing.T, p, other *Program) {
 	t.Helper()
 	person := other.site.actor().Person
-	until(t, p, func() bool { return known(p, person) })
+	waittest.True(t, "the person to reach the first device", func() bool { return known(p, person) })
 	_, err := p.site.desk.Change(t.Context(), p.site.actor(), desk.Intent{Record: person, Mutations: []record.Mutation{
 		{Op: record.OpAdd, Field: identity.FieldRoles, Value: record.Text(desk.RoleAdministrator)},
 	}})
 	if err != nil {
 		t.Fatal(err)
 	}
-	until(t, other, func() bool {
+	waittest.For(t, "the administrator role to reach the other device", func() (any, bool) {
 		may, err := other.site.desk.May(person, []string{"config.publish"})
-		return err == nil && may["config.publish"]
+		return may, err == nil && may["config.publish"]
 	})
 }
 
@@ -78,9 +78,9 @@ func TestAStopBetweenTwoBranchesLeavesADraftThatFollows(t *testing.T) {
 	}
 	write(t, p, "runbooks/site-cut-off.md", runbook)
 	publish(t, p)
-	until(t, p, func() bool {
+	waittest.For(t, "the draft to follow the publication", func() (any, bool) {
 		draft, err := repository.Head(config.Draft)
-		return err == nil && draft != before && draft == p.site.config.InForce().Commit
+		return draft, err == nil && draft != before && draft == p.site.config.InForce().Commit
 	})
 	if err := repository.SetHead(config.Draft, before); err != nil {
 		t.Fatal(err)
@@ -120,8 +120,8 @@ func TestPublicationsThatMeetAreMerged(t *testing.T) {
 			return strings.Contains(tree["categories.yaml"], "drones") && strings.Contains(tree["runbooks/site-cut-off.md"], "pilot")
 		}
 	}
-	follow(t, p, both(p))
-	follow(t, other, both(other))
+	waittest.True(t, "both publications to be in force", both(p))
+	waittest.True(t, "both publications to be in force", both(other))
 	commit := p.site.config.InForce().Commit
 	if theirs := other.site.config.InForce().Commit; theirs != commit {
 		t.Errorf("one desktop is at %s, the other at %s", commit, theirs)
@@ -164,7 +164,7 @@ func TestSeveralPublicationsThatWait(t *testing.T) {
 				t.Fatal(err)
 			}
 			for _, at := range []*Program{p, away} {
-				follow(t, at, func() bool {
+				waittest.True(t, "all publications to be in force", func() bool {
 					tree := at.site.config.InForce().Tree
 					return strings.Contains(tree["runbooks/site-cut-off.md"], "First.\nSecond.\n") && strings.Contains(tree["categories.yaml"], other)
 				})
@@ -173,19 +173,6 @@ func TestSeveralPublicationsThatWait(t *testing.T) {
 				t.Errorf("%d publications are left behind: %v", len(left), err)
 			}
 		})
-	}
-}
-
-// follow waits until it is so, looking again only with what p tells its interface: the configuration follows the store.
-func follow(t *testing.T, p *Program, so func() bool) {
-	t.Helper()
-	changes, patience := p.Changes(t.Context()), time.After(time.Minute)
-	for !so() {
-		select {
-		case <-changes:
-		case <-patience:
-			t.Fatal("it never came to be so")
-		}
 	}
 }
 
@@ -259,9 +246,8 @@ func twoPublish(t *testing.T, p, other *Program, name string) (first, second api
 	if err := other.Services().Sync.Resume(); err != nil {
 		t.Fatal(err)
 	}
-	come(t, func() bool {
-		return string(other.site.config.InForce().Commit) == first.Commit && other.site.store.PendingCount() == 0
-	})
+	waitForConfiguration(t, other, first.Commit)
+	waitCommitted(t, other)
 	return first, second
 }
 
@@ -294,7 +280,7 @@ func TestOfTwoPublicationsFromOneBaseOneSucceeds(t *testing.T) {
 	if last.State != "published" && last.State != "merged" {
 		t.Fatalf("settled, it is %+v", last)
 	}
-	come(t, func() bool { return string(p.site.config.InForce().Commit) == last.Commit })
+	waitForConfiguration(t, p, last.Commit)
 	for _, at := range []*Program{p, other} {
 		if head, err := at.site.config.Repository().Head(config.Main); err != nil || string(head) != last.Commit {
 			t.Errorf("the branch stands at %s, %v", head, err)
@@ -320,10 +306,11 @@ func TestAThirdDesktopMergesWhatTwoWrote(t *testing.T) {
 	defer shutAt(t, third)
 	promote(t, p, third)
 	first, second := twoPublish(t, p, other, name)
-	come(t, func() bool {
+	waittest.For(t, "the second publication to arrive", func() (error, bool) {
 		_, err := third.site.config.Repository().Version(config.Hash(second.Commit))
-		return err == nil && string(third.site.config.InForce().Commit) == first.Commit
+		return err, err == nil
 	})
+	waitForConfiguration(t, third, first.Commit)
 	merged, err := third.Services().Config.Merge(t.Context(), second.Commit)
 	if err != nil || merged.State != "conflict" || len(merged.Conflicts) != 1 {
 		t.Fatalf("merging gives %+v, %v", merged, err)
@@ -334,7 +321,7 @@ func TestAThirdDesktopMergesWhatTwoWrote(t *testing.T) {
 		t.Fatalf("the merge is %+v", last)
 	}
 	for _, at := range []*Program{p, other, third} {
-		come(t, func() bool { return string(at.site.config.InForce().Commit) == last.Commit })
+		waitForConfiguration(t, at, last.Commit)
 		version, err := at.site.config.Repository().Version(config.Hash(last.Commit))
 		if err != nil || len(version.Parents) != 2 || string(version.Parents[0]) != first.Commit || string(version.Parents[1]) != second.Commit {
 			t.Errorf("the merge has the parents %v, want %s and %s: %v", version.Parents, first.Commit, second.Commit, err)

@@ -14,6 +14,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/app/recovery"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/clusterrecovery"
 	"holdfast/backend/engine/record"
 )
@@ -87,7 +88,8 @@ func burnt(t *testing.T) (folder, key string, agreed, waiting record.ID) {
 	agreed = report(t, p)
 	folder = t.TempDir()
 	desktop := joined(t, p, folder)
-	come(t, func() bool { return seen(desktop, agreed) && desktop.site.store.PendingCount() == 0 })
+	waitForRecord(t, desktop, agreed)
+	waitCommitted(t, desktop)
 	shutAt(t, p)
 	waiting = reportOnly(t, desktop)
 	shutAt(t, desktop)
@@ -107,7 +109,7 @@ func goesOn(t *testing.T, folder string, ids ...record.ID) {
 		return
 	}
 	defer shutAt(t, p)
-	come(t, func() bool { return p.site.store.PendingCount() == 0 })
+	waitCommitted(t, p)
 	report(t, p)
 	for _, id := range ids {
 		if state, err := p.site.store.Committed(id); err != nil || state == nil || state.Shown("number").AsText() == "" {
@@ -330,17 +332,19 @@ func TestABackupLetsDevicesForgetWhatItCovers(t *testing.T) {
 	p, desktop := recoverable(t)
 	space := record.SiteSpace("LYO")
 	made := reportOnly(t, desktop)
-	come(t, func() bool { return desktop.site.store.PendingCount() == 0 && seen(p, made) })
+	waitCommitted(t, desktop)
+	waitForRecord(t, p, made)
 	if _, err := p.Services().Sync.Backup(t.Context(), filepath.Join(t.TempDir(), "monday.age")); err != nil {
 		t.Fatal(err)
 	}
 	covered := p.site.store.Frontier(space).Commit
-	come(t, func() bool {
+	waittest.For(t, "the backup's coverage to reach the desktop", func() (any, bool) {
 		coverage, err := desktop.site.desk.Covered(space)
-		return err == nil && coverage.Commit == covered && coverage.Generation == desktop.site.store.Frontier(space).Generation
+		return coverage, err == nil && coverage.Commit == covered && coverage.Generation == desktop.site.store.Frontier(space).Generation
 	})
 	later := reportOnly(t, desktop)
-	come(t, func() bool { return desktop.site.store.PendingCount() == 0 && seen(p, later) })
+	waitCommitted(t, desktop)
+	waitForRecord(t, p, later)
 	s := desktop.site.store
 	if err := s.TrimLog(t.Context(), space, s.Frontier(space).Commit+1); err != nil {
 		t.Fatal(err)
@@ -363,7 +367,7 @@ func TestABackupLetsDevicesForgetWhatItCovers(t *testing.T) {
 func TestBackupsThatAreAnnouncedAtOnce(t *testing.T) {
 	p, desktop := recoverable(t)
 	promote(t, p, desktop)
-	until(t, desktop, func() bool { return known(desktop, clusterrecovery.ClusterID) })
+	waittest.True(t, "the cluster record to reach the desktop", func() bool { return known(desktop, clusterrecovery.ClusterID) })
 	up := func(commit uint64) []record.Frontier {
 		return []record.Frontier{{Space: record.SiteSpace("LYO"), Generation: 1, Commit: commit}}
 	}
@@ -373,9 +377,9 @@ func TestBackupsThatAreAnnouncedAtOnce(t *testing.T) {
 		}
 	}
 	announce(p, 3)
-	come(t, func() bool {
+	waittest.For(t, "a backup of commit 3", func() (any, bool) {
 		coverage, err := desktop.site.desk.Covered(record.SiteSpace("LYO"))
-		return err == nil && coverage.Commit == 3
+		return coverage, err == nil && coverage.Commit == 3
 	})
 	if err := desktop.Services().Sync.Pause(); err != nil {
 		t.Fatal(err)
@@ -392,7 +396,11 @@ func TestBackupsThatAreAnnouncedAtOnce(t *testing.T) {
 		}
 		return coverage.Commit
 	}
-	come(t, func() bool { return covered(p) == 9 && covered(desktop) == 9 && desktop.site.store.PendingCount() == 0 })
+	waittest.For(t, "a backup of commit 9 on both devices", func() (any, bool) {
+		onNode := covered(p)
+		onDesktop := covered(desktop)
+		return []any{onNode, onDesktop}, onNode == 9 && onDesktop == 9 && desktop.site.store.PendingCount() == 0
+	})
 	state, err := p.site.store.Committed(clusterrecovery.ClusterID)
 	if err != nil {
 		t.Fatal(err)
@@ -402,7 +410,10 @@ func TestBackupsThatAreAnnouncedAtOnce(t *testing.T) {
 		t.Errorf("%d are left, and %d conflicts", len(field.Elements), len(field.Conflicts()))
 	}
 	announce(p, 12)
-	come(t, func() bool { return covered(desktop) == 12 })
+	waittest.For(t, "a backup of commit 12", func() (any, bool) {
+		commit := covered(desktop)
+		return commit, commit == 12
+	})
 	if state, err = p.site.store.Committed(clusterrecovery.ClusterID); err != nil || len(state.Fields[clusterrecovery.FieldCovered].Elements) != 1 {
 		t.Errorf("what a later backup holds is told of still: %v", err)
 	}

@@ -13,6 +13,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/app/recovery"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/exchange"
@@ -31,7 +32,8 @@ func leftBehind(t *testing.T) (home string, recovered *Program, only record.ID, 
 	known := report(t, p)
 	folder := t.TempDir()
 	desktop := joined(t, p, folder)
-	come(t, func() bool { return seen(desktop, known) && desktop.site.store.PendingCount() == 0 })
+	waitForRecord(t, desktop, known)
+	waitCommitted(t, desktop)
 	shutAt(t, desktop)
 	if file, _, err = p.site.store.Blobs().Put(t.Context(), strings.NewReader("What only the node has")); err != nil {
 		t.Fatal(err)
@@ -47,7 +49,7 @@ func leftBehind(t *testing.T) (home string, recovered *Program, only record.ID, 
 	if err != nil {
 		t.Fatal(err)
 	}
-	until(t, p, func() bool { return p.site.store.PendingCount() == 0 })
+	waitCommitted(t, p)
 	shutAt(t, p)
 	if _, err := recovery.Recover(t.Context(), ForRecovery(quietly(folder)), recovery.Recovering{Key: key}); err != nil {
 		t.Fatal(err)
@@ -62,10 +64,10 @@ func leftBehind(t *testing.T) (home string, recovered *Program, only record.ID, 
 func inviteFor(t *testing.T, p *Program, role string) string {
 	t.Helper()
 	var invite api.Invite
-	come(t, func() bool {
+	waittest.For(t, "an invite", func() (any, bool) {
 		var err error
 		invite, err = p.Services().Sync.Invite(t.Context(), api.InviteWish{Role: role, Hours: 1})
-		return err == nil
+		return err, err == nil
 	})
 	return invite.Text
 }
@@ -148,17 +150,18 @@ func TestANodeThatWasLeftBehindJoinsAgain(t *testing.T) {
 			t.Errorf("what it held is not set aside: %v", err)
 		}
 	}
-	come(t, func() bool {
+	waittest.For(t, "the ticket to be committed and numbered", func() (any, bool) {
 		state, err := recovered.site.store.Committed(only)
-		return err == nil && state != nil && state.Shown("number").AsText() != ""
+		return state, err == nil && state != nil && state.Shown("number").AsText() != ""
 	})
 	node, err := openWith(t, quietly(home))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer shutAt(t, node)
-	come(t, func() bool {
-		return node.entered().store.Frontier(record.SiteSpace("LYO")) == recovered.site.store.Frontier(record.SiteSpace("LYO")) && seen(node, only)
+	waittest.For(t, "the node to catch up", func() (any, bool) {
+		frontier := node.entered().store.Frontier(record.SiteSpace("LYO"))
+		return frontier, frontier == recovered.site.store.Frontier(record.SiteSpace("LYO")) && seen(node, only)
 	})
 	if !node.entered().store.Blobs().Has(file) || node.folder.Device.ID() == before || node.entered().sharing.IsFenced() {
 		t.Errorf(
@@ -168,14 +171,14 @@ func TestANodeThatWasLeftBehindJoinsAgain(t *testing.T) {
 			node.entered().sharing.IsFenced(),
 		)
 	}
-	come(t, func() bool {
+	waittest.For(t, "the former device to be revoked", func() (any, bool) {
 		state, err := recovered.site.store.Committed(identity.DeviceRecord(before))
-		return err == nil && state.Shown(identity.FieldShutOut).AsText() == identity.Left &&
+		return state, err == nil && state.Shown(identity.FieldShutOut).AsText() == identity.Left &&
 			strings.Contains(state.Shown(identity.FieldRevoked).AsText(), node.folder.Device.ID().String())
 	})
-	come(t, func() bool {
+	waittest.For(t, "both nodes to be voters", func() (any, bool) {
 		members, err := recovered.Services().Sync.Members(t.Context())
-		return err == nil && len(members.Members) == 2 && members.Members[0].Voter && members.Members[1].Voter
+		return members, err == nil && len(members.Members) == 2 && members.Members[0].Voter && members.Members[1].Voter
 	})
 }
 
@@ -234,7 +237,8 @@ func TestAnInviteLeadsADeviceToItsOwnCluster(t *testing.T) {
 	if _, err := desktop.Join(t.Context(), api.Joining{Invite: invite}); err != nil {
 		t.Fatal(err)
 	}
-	come(t, func() bool { return seen(moved, unshared) && desktop.site.store.PendingCount() == 0 })
+	waitForRecord(t, moved, unshared)
+	waitCommitted(t, desktop)
 	invites, err := moved.Services().Sync.Invites(t.Context())
 	if err != nil || len(invites) == 0 || invites[0].Used != nil {
 		t.Errorf("the invite was used: %+v, %v", invites, err)

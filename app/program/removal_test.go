@@ -6,6 +6,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -30,7 +31,11 @@ func pair(t *testing.T) (p, other *Program) {
 	if _, err := other.Join(t.Context(), api.Joining{Invite: inviteFor(t, p, "node")}); err != nil {
 		t.Fatal(err)
 	}
-	come(t, func() bool { return len(voters(t, p)) == 2 && len(voters(t, other)) == 2 })
+	waittest.For(t, "two voters on both nodes", func() (any, bool) {
+		onFirst := voters(t, p)
+		onSecond := voters(t, other)
+		return []any{onFirst, onSecond}, len(onFirst) == 2 && len(onSecond) == 2
+	})
 	return p, other
 }
 
@@ -63,9 +68,9 @@ func TestANodeThatIsShutOutLeavesTheGroup(t *testing.T) {
 			if err := stays.Services().Sync.ShutOut(t.Context(), id.String(), api.ShutOutWish{As: identity.Compromised, Why: "Stolen"}); err != nil {
 				t.Fatal(err)
 			}
-			come(t, func() bool {
+			waittest.For(t, "the remaining node to lead alone and disconnect the other", func() (any, bool) {
 				left := voters(t, stays)
-				return len(left) == 1 && left[0] == stays.folder.Device.ID().String() && stays.site.sharing.Node().Leader().Self &&
+				return left, len(left) == 1 && left[0] == stays.folder.Device.ID().String() && stays.site.sharing.Node().Leader().Self &&
 					!slices.Contains(stays.site.sharing.Listener().Connected(), id)
 			})
 			made, err := stays.site.desk.Create(t.Context(), stays.site.actor(), desk.Creation{Kind: identity.Site, Fields: map[string]record.Value{
@@ -74,7 +79,7 @@ func TestANodeThatIsShutOutLeavesTheGroup(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			agreed(t, stays)
+			waitCommitted(t, stays)
 			if state, err := out.site.store.View(made.ID); err != nil || state != nil {
 				t.Errorf("who is out hears what is agreed: %v, %v", state, err)
 			}
@@ -88,7 +93,10 @@ func TestNobodyIsShutOutWhereNobodyCanBeTakenOut(t *testing.T) {
 	defer shutAt(t, p)
 	id := other.folder.Device.ID()
 	shutAt(t, other)
-	come(t, func() bool { return p.site.sharing.Node().Leader().Leader == record.DeviceID{} })
+	waittest.For(t, "the leader to be lost", func() (any, bool) {
+		leader := p.site.sharing.Node().Leader().Leader
+		return leader, leader == record.DeviceID{}
+	})
 	if err := p.Services().Sync.Remove(t.Context(), id.String()); !fault.Is(err, node.NotLeader) {
 		t.Errorf("a node is taken out of a group without a leader: %v", err)
 	}

@@ -94,5 +94,5 @@ func TestWhoWasAwayForLongFindsANodeThatMoved(t *testing.T) {
 	if _, err := laptop.Join(t.Context(), api.Joining{Invite: inviteFor(t, node, "desktop")}); err != nil {
 		t.Fatal(err)
 	}
-	come(t, func() bool { return seen(node, written) })
+	waitForRecord(t, node, written)
 }

@@ -44,7 +44,7 @@ func TestABackupIsRestoredIntoAnEncryptedFolder(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		come(t, func() bool { return p.site.store.PendingCount() == 0 })
+		waitCommitted(t, p)
 		if state, err := p.site.store.Committed(id); err != nil || state == nil || state.Shown("title").AsText() != secret {
 			t.Errorf("what the backup held is not there: %+v, %v", state, err)
 		}

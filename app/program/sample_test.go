@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/waittest"
 	assetapi "holdfast/backend/itsm/asset/httpapi"
 	"holdfast/backend/itsm/problem"
 	reportingapi "holdfast/backend/itsm/reporting/httpapi"
@@ -25,9 +26,9 @@ func TestTheSampleOrganisationTellsOneStory(t *testing.T) {
 			t.Fatal(err)
 		}
 		t.Logf("%q begins in %v", language, time.Since(begun))
-		until(t, p, func() bool {
+		waittest.For(t, "a known error to be listed", func() (any, bool) {
 			status, _ := answered(t, p, "/records?kind=problem&filter=known_error:yes") // refused as long as the list has none
-			return status == http.StatusOK && p.site.store.PendingCount() == 0
+			return status, status == http.StatusOK && p.site.store.PendingCount() == 0
 		})
 		list := func(query string) (found api.RecordList) {
 			t.Helper()

@@ -8,6 +8,7 @@ import (
 	"github.com/google/uuid"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/waittest"
 	"holdfast/backend/engine/record"
 )
 
@@ -15,7 +16,7 @@ import (
 func TestAChangeOfARecordThatIsGoneSaysSoAndIsGivenUp(t *testing.T) {
 	p := founded(t, t.TempDir())
 	defer shutAt(t, p)
-	until(t, p, func() bool { return p.site.store.PendingCount() == 0 })
+	waitCommitted(t, p)
 	gone, kept := uuid.Must(uuid.NewV7()), uuid.Must(uuid.NewV7())
 	lyon := record.SiteSpace("LYO")
 	ids, err := p.site.store.Append(
@@ -50,7 +51,7 @@ func TestAChangeOfARecordThatIsGoneSaysSoAndIsGivenUp(t *testing.T) {
 		t.Errorf("what waits for nothing that is gone is given up: %s", answer.Body)
 	}
 	asked[api.Waiting](t, p, http.MethodPost, "/sync/give-up", giveUp(first.Edit))
-	until(t, p, func() bool { return p.site.store.PendingCount() == 0 })
+	waitCommitted(t, p)
 	if state, err := p.site.store.Committed(kept); err != nil || state == nil {
 		t.Errorf("what waited behind it is %v, %v", state, err)
 	}
@@ -90,9 +91,9 @@ func TestADesktopTellsOfTheNodesThatItSees(t *testing.T) {
 	defer shutAt(t, p)
 	other := joined(t, p, t.TempDir())
 	defer shutAt(t, other)
-	come(t, func() bool {
+	waittest.For(t, "one healthy node with a name", func() (any, bool) {
 		members := asked[api.Members](t, other, http.MethodGet, "/sync/members", nil)
-		return members.Seen && len(members.Members) == 1 && members.Members[0].Healthy && members.Members[0].Name != ""
+		return members, members.Seen && len(members.Members) == 1 && members.Members[0].Healthy && members.Members[0].Name != ""
 	})
 	if members := asked[api.Members](t, p, http.MethodGet, "/sync/members", nil); members.Seen {
 		t.Errorf("who agrees tells %+v", members)

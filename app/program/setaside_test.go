@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"holdfast/app/api"
+	"holdfast/backend/core/waittest"
 )
 
 // TestTheNoticeOfADamagedDatabaseEndsWhenAllIsBack: it stayed until the next start, as if something were still missing.
@@ -15,7 +16,7 @@ func TestTheNoticeOfADamagedDatabaseEndsWhenAllIsBack(t *testing.T) {
 	defer shutAt(t, founder)
 	made := report(t, founder)
 	p := joined(t, founder, folder)
-	until(t, p, func() bool { state, err := p.site.store.View(made); return err == nil && state != nil })
+	waittest.True(t, "the ticket to arrive", func() bool { return known(p, made) })
 	shutAt(t, p)
 	tables, err := filepath.Glob(filepath.Join(folder, "store", "db", "*", "*.sst"))
 	if err != nil || len(tables) == 0 {
@@ -32,8 +33,8 @@ func TestTheNoticeOfADamagedDatabaseEndsWhenAllIsBack(t *testing.T) {
 	if err != nil || len(aside) != 1 {
 		t.Fatalf("nothing was set aside: %v, %v", aside, err)
 	}
-	until(t, p, func() bool { state, err := p.site.store.View(made); return err == nil && state != nil })
-	until(t, p, func() bool { return rebuiltNotice(t, p) == "" })
+	waittest.True(t, "the ticket to arrive again", func() bool { return known(p, made) })
+	waittest.Equal(t, "the notice of the rebuilt database", "", func() string { return rebuiltNotice(t, p) })
 	if health := p.site.store.Health(); health.Rebuilt != "" {
 		t.Errorf("it still names %s", health.Rebuilt)
 	}

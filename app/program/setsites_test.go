@@ -7,6 +7,7 @@ import (
 
 	"holdfast/app/api"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -41,22 +42,24 @@ func TestADesktopMovesToAnotherSiteWhileItRuns(t *testing.T) {
 	if err := other.Services().Sync.Resume(); err != nil {
 		t.Fatal(err)
 	}
-	come(t, func() bool {
-		return slices.Equal(other.entered().replica.Trust.Identity().Sites, []string{"BER"}) && other.Services() != nil && other.Services().Actor.Site == "BER" &&
+	waittest.For(t, "the desktop to work for BER only", func() (any, bool) {
+		sites := other.entered().replica.Trust.Identity().Sites
+		return sites, slices.Equal(sites, []string{"BER"}) && other.Services() != nil && other.Services().Actor.Site == "BER" &&
 			!seen(other, waiting)
 	})
 	if state, err := p.entered().store.Committed(waiting); err != nil || state == nil || state.Space != record.SiteSpace("LYO") {
 		t.Fatalf("what waited was not handed over: %v, %v", state, err)
 	}
 	made := reportAt(t, other)
-	come(t, func() bool {
+	waittest.For(t, "the ticket to be committed in Berlin", func() (any, bool) {
 		state, err := p.entered().store.Committed(made)
-		return err == nil && state != nil && state.Space == berlin
+		return state, err == nil && state != nil && state.Space == berlin
 	})
 
 	set(api.SitesWish{Site: "BER", Sites: []string{"HAM"}})
-	come(t, func() bool {
-		return slices.Equal(other.entered().replica.Trust.Identity().Sites, []string{"BER", "HAM"})
+	waittest.For(t, "the sites BER and HAM", func() (any, bool) {
+		sites := other.entered().replica.Trust.Identity().Sites
+		return sites, slices.Equal(sites, []string{"BER", "HAM"})
 	})
 	devices, err := p.Services().Sync.Devices(t.Context())
 	if err != nil {
@@ -69,7 +72,7 @@ func TestADesktopMovesToAnotherSiteWhileItRuns(t *testing.T) {
 	}
 
 	set(api.SitesWish{Site: "LYO", Sites: []string{"BER"}}) // home again: what was written there is seen again
-	come(t, func() bool {
+	waittest.True(t, "the desktop to be back in LYO with all its tickets", func() bool {
 		services := other.Services()
 		return services != nil && services.Actor.Site == "LYO" && seen(other, waiting) && seen(other, made) && other.entered().store.PendingCount() == 0
 	})
@@ -124,7 +127,10 @@ func TestTheGroupIsToldWhereANodeIsReached(t *testing.T) {
 		}
 		return found
 	}
-	come(t, func() bool { return member().Voter })
+	waittest.For(t, "the node to be a voter", func() (any, bool) {
+		current := member()
+		return current, current.Voter
+	})
 	_, port, err := net.SplitHostPort(member().Address)
 	if err != nil {
 		t.Fatal(err)
@@ -151,9 +157,9 @@ func TestTheGroupIsToldWhereANodeIsReached(t *testing.T) {
 		t.Errorf("the group has it as %+v", m)
 	}
 	ticket, _ := writeThere(t, p) // two of two have to agree, so the leader reaches it there
-	come(t, func() bool {
+	waittest.For(t, "the ticket and the new address to be committed", func() (any, bool) {
 		state, err := other.entered().store.Committed(ticket)
 		device, lookErr := other.entered().store.Committed(identity.DeviceRecord(other.folder.Device.ID()))
-		return err == nil && lookErr == nil && state != nil && device.Shown(identity.FieldAddress).AsText() == moved
+		return device, err == nil && lookErr == nil && state != nil && device.Shown(identity.FieldAddress).AsText() == moved
 	})
 }

@@ -3,11 +3,11 @@ package program
 import (
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/google/uuid"
 
 	"holdfast/backend/core/diskfile/diskfiletest"
+	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
@@ -58,21 +58,6 @@ func seen(p *Program, id record.ID) bool {
 	return err == nil && state != nil
 }
 
-// come waits until something is so that no event tells of by itself: a file that arrives, a site that is entered anew.
-func come(t *testing.T, so func() bool) {
-	t.Helper()
-	patience := time.After(time.Minute)
-	look := time.NewTicker(20 * time.Millisecond)
-	defer look.Stop()
-	for !so() {
-		select {
-		case <-look.C:
-		case <-patience:
-			t.Fatal("it never came to be so")
-		}
-	}
-}
-
 func finds(t *testing.T, p *Program, text string) bool {
 	t.Helper()
 	hits, err := p.entered().index.Search(t.Context(), search.Request{Text: text, Limit: 5})
@@ -93,15 +78,17 @@ func TestADeviceReceivesOnlyItsSites(t *testing.T) {
 			return err == nil && state != nil
 		}
 	}
-	come(t, agreed(p, ticket))
+	waittest.True(t, "the ticket to be committed", agreed(p, ticket))
 	sitesAre(t, p, other, record.OpAdd, "HAM") // a change that other hears of: what came before it had its time too
-	come(t, func() bool { return len(other.entered().replica.Trust.Identity().Sites) == 2 })
+	waittest.Equal(t, "the number of the desktop's sites", 2, func() int {
+		return len(other.entered().replica.Trust.Identity().Sites)
+	})
 	if seen(other, ticket) || len(diskfiletest.Holding(t, folder, marker)) > 0 {
 		t.Fatal("a device holds what belongs to a site that is not its own")
 	}
 
 	sitesAre(t, p, other, record.OpAdd, "BER")
-	come(t, func() bool {
+	waittest.True(t, "the ticket, its search entry and its file to arrive", func() bool {
 		return agreed(other, ticket)() && finds(t, other, marker) && other.entered().store.Blobs().Has(file)
 	})
 
@@ -113,8 +100,11 @@ func TestADeviceReceivesOnlyItsSites(t *testing.T) {
 	if err := other.Services().Sync.Resume(); err != nil {
 		t.Fatal(err)
 	}
-	come(t, agreed(p, own)) // handed over before it was left
-	come(t, func() bool { return len(other.entered().replica.Trust.Identity().Sites) == 2 && !seen(other, own) })
+	waittest.True(t, "the desktop's own ticket to be committed", agreed(p, own)) // handed over before it was left
+	waittest.For(t, "the desktop to drop the site and its ticket", func() (any, bool) {
+		sites := other.entered().replica.Trust.Identity().Sites
+		return sites, len(sites) == 2 && !seen(other, own)
+	})
 	if seen(other, ticket) || finds(t, other, marker) || other.entered().store.Blobs().Has(file) {
 		t.Error("a site that was left is still seen")
 	}
@@ -141,7 +131,9 @@ func TestADeviceIsForASiteAgain(t *testing.T) {
 	other := joined(t, p, folder)
 	defer func() { shutAt(t, other) }()
 	sitesAre(t, p, other, record.OpAdd, "BER")
-	come(t, func() bool { return len(other.entered().replica.Trust.Identity().Sites) == 2 })
+	waittest.Equal(t, "the number of the desktop's sites", 2, func() int {
+		return len(other.entered().replica.Trust.Identity().Sites)
+	})
 	var written []record.ID
 	agreed := func() bool {
 		at, store := p.entered().store, other.entered().store
@@ -151,12 +143,15 @@ func TestADeviceIsForASiteAgain(t *testing.T) {
 	for range 3 {
 		ticket, _ := writeThere(t, other)
 		written = append(written, ticket)
-		come(t, agreed)
+		waittest.True(t, "the ticket to be committed", agreed)
 
 		sitesAre(t, p, other, record.OpRemove, "BER")
-		come(t, func() bool { return len(other.entered().replica.Trust.Identity().Sites) == 1 && !seen(other, ticket) })
+		waittest.For(t, "the desktop to drop the site and its ticket", func() (any, bool) {
+			sites := other.entered().replica.Trust.Identity().Sites
+			return sites, len(sites) == 1 && !seen(other, ticket)
+		})
 		sitesAre(t, p, other, record.OpAdd, "BER")
-		come(t, agreed)
+		waittest.True(t, "the ticket to be committed again", agreed)
 	}
 	if err := other.Close(); err != nil {
 		t.Fatal(err)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/record"
@@ -46,8 +47,8 @@ func TestPublicationsFillOneVolumeAfterAnother(t *testing.T) {
 		}
 		return config.Hash(table.Shown(desk.FieldMain).AsText())
 	}
-	come(t, func() bool {
+	waittest.For(t, "the late device to have the last publication", func() (any, bool) {
 		head, err := late.site.config.Repository().Head(config.Main)
-		return err == nil && head != "" && head == published(p) && published(late) == head
+		return head, err == nil && head != "" && head == published(p) && published(late) == head
 	})
 }

@@ -8,6 +8,7 @@ import (
 	"holdfast/app/api"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/limit"
+	"holdfast/backend/core/waittest"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 )
@@ -30,7 +31,8 @@ func wrong(t *testing.T) (p, q *Program, hands *calendar, id record.ID) {
 		t.Fatal(err)
 	}
 	id = report(t, p)
-	come(t, func() bool { return titleAt(q, id) == secret && q.site.store.PendingCount() == 0 })
+	waittest.Equal(t, "the title", secret, func() string { return titleAt(q, id) })
+	waitCommitted(t, q)
 	return p, q, hands, id
 }
 
@@ -73,7 +75,10 @@ func rename(t *testing.T, p *Program, id record.ID, title string) *record.Edit {
 func settledAs(t *testing.T, title string, id record.ID, devices ...*Program) {
 	t.Helper()
 	for _, p := range devices {
-		come(t, func() bool { return titleAt(p, id) == title && p.site.store.PendingCount() == 0 })
+		waittest.For(t, "the committed title "+title, func() (any, bool) {
+			shown := titleAt(p, id)
+			return shown, shown == title && p.site.store.PendingCount() == 0
+		})
 		state, err := p.site.store.Committed(id)
 		if err != nil {
 			t.Fatal(err)

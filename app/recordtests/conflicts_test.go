@@ -145,7 +145,7 @@ func TestEveryConflictIsShownAndCanBeSettled(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		shown := conflictsOf(t, p, id)
+		shown, responses := conflictsOf(t, p, id), map[string]string{}
 		for _, field := range kind.Fields {
 			held := state.Fields[field.Name]
 			if kind.Name == governance.KindGrant && slices.Contains([]string{governance.FieldHolder, governance.FieldRight}, field.Name) {
@@ -167,10 +167,13 @@ func TestEveryConflictIsShownAndCanBeSettled(t *testing.T) {
 			if conflict.Rule == string(record.RuleText) {
 				settle = map[string]any{"op": "text", "field": field.Name, "value": conflict.Others[0].Value, "base": conflict.Shown.Value, "seen": conflict.Seen}
 			}
-			answer := p.Request(t, http.MethodPost, "/records/"+id.String()+"/changes", map[string]any{"action": "settle", "changes": []any{settle}})
-			p.WaitCommitted(t)
-			if _, still := conflictsOf(t, p, id)[field.Name]; still {
-				t.Errorf("%s: the conflict in %s cannot be settled: %s", kind.Name, field.Name, answer.Body)
+			responses[field.Name] = p.Request(t, http.MethodPost, "/records/"+id.String()+"/changes", map[string]any{"action": "settle", "changes": []any{settle}}).Body.String()
+		}
+		p.WaitCommitted(t)
+		remaining := conflictsOf(t, p, id)
+		for name, response := range responses {
+			if _, still := remaining[name]; still {
+				t.Errorf("%s: the conflict in %s cannot be settled: %s", kind.Name, name, response)
 			}
 		}
 	}

@@ -15,6 +15,8 @@ import (
 const (
 	firstInterval = 200 * time.Microsecond
 	maxInterval   = 50 * time.Millisecond
+	// benchmarkInterval replaces maxInterval in a benchmark, where the last sleep is part of the measurement.
+	benchmarkInterval = time.Millisecond
 
 	stallTimeout = 20 * time.Second
 	totalTimeout = 2 * time.Minute
@@ -27,9 +29,13 @@ const (
 func For[T any](t testing.TB, condition string, probe func() (value T, ok bool)) T {
 	t.Helper()
 	_, unlimited := t.(*testing.B)
+	longest := maxInterval
+	if unlimited {
+		longest = benchmarkInterval
+	}
 	started := time.Now()
 	last, changed := "", started
-	for interval := firstInterval; ; interval = min(interval+interval/2, maxInterval) {
+	for interval := firstInterval; ; interval = min(interval+interval/2, longest) {
 		value, ok := probe()
 		if ok {
 			return value

@@ -1,0 +1,35 @@
+package program
+
+import (
+	"testing"
+
+	"holdfast/app/storewatch"
+	"holdfast/backend/core/waittest"
+	"holdfast/backend/engine/record"
+)
+
+// waitCommitted waits until the leader has decided every tentative edit on the device.
+func waitCommitted(t testing.TB, p *Program) {
+	t.Helper()
+	waittest.Equal(t, "the number of tentative edits", 0, p.Store().PendingCount)
+}
+
+// waitForRecord waits until a record has arrived on the device.
+func waitForRecord(t *testing.T, p *Program, id record.ID) {
+	t.Helper()
+	waittest.True(t, "record "+id.String()+" to arrive", func() bool { return seen(p, id) })
+}
+
+// waitForConfiguration waits until the given commit of the configuration is in force on the device.
+func waitForConfiguration(t *testing.T, p *Program, commit string) {
+	t.Helper()
+	waittest.Equal(t, "the configuration in force", commit, func() string { return string(p.site.config.InForce().Commit) })
+}
+
+// awaitStore checks done after every write to the store, so that a benchmark of latency does not measure a polling interval.
+func awaitStore(b *testing.B, p *Program, done func() bool) {
+	b.Helper()
+	if err := storewatch.Until(b.Context(), p.Store(), func() (bool, error) { return done(), nil }); err != nil {
+		b.Fatal(err)
+	}
+}
