@@ -33,7 +33,7 @@ func (s configRoutes) registerAutomation(router huma.API) {
 		s.configRehearsal)
 }
 
-func (s configRoutes) configRehearsal(ctx context.Context, in *configEffectsInput) (*Body[Rehearsal], error) {
+func (s configRoutes) configRehearsal(ctx context.Context, in *ConfigEffectsInput) (*Body[Rehearsal], error) {
 	return configuration(s.Server, "api.configRehearsal", func(c Configuration) (Rehearsal, error) {
 		return c.Rehearse(ctx, in.Body.Path, in.Body.Text, in.Body.All)
 	})

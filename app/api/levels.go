@@ -40,32 +40,10 @@ type Holiday struct {
 	Group  string `json:"group" doc:"what the file sorts it under, such as a country"`
 }
 
-// LevelEffects say what a change of calendars and service levels would do to open tickets.
-type LevelEffects struct {
-	Tickets  int           `json:"tickets" doc:"open tickets that were looked at"`
-	Left     int           `json:"left" doc:"open tickets that were not looked at; see all"`
-	Earlier  int           `json:"earlier" doc:"due earlier, or due where nothing was promised"`
-	Later    int           `json:"later" doc:"due later, or no longer"`
-	Overdue  int           `json:"overdue" doc:"of the earlier ones, those that would be overdue at once"`
-	Past     PastLevels    `json:"past"`
-	Examples []LevelEffect `json:"examples" doc:"the first of them, by when they would be due"`
-}
-
-// LevelEffect is a ticket that would be due at another time.
-type LevelEffect struct {
-	ID     string     `json:"id"`
-	Number string     `json:"number"`
-	Title  string     `json:"title"`
-	Before *time.Time `json:"before"`
-	After  *time.Time `json:"after"`
-}
-
 func (s configRoutes) registerLevels(router huma.API) {
 	Handle(router, http.MethodPost, "/config/form", "config-form", "Read a file for a form, or write a form's value into its text; nothing is saved",
 		s.configForm)
 	Handle(router, http.MethodPost, "/config/holidays", "read-holidays", "Read the days of an iCalendar file", s.readHolidays)
-	Handle(router, http.MethodPost, "/config/effects", "config-effects", "What the draft would change for open tickets, with one file as it is typed",
-		s.configEffects)
 }
 
 type configFormInput struct {
@@ -92,26 +70,13 @@ func (s configRoutes) readHolidays(_ context.Context, in *holidaysInput) (*Body[
 	return configuration(s.Server, "api.readHolidays", func(c Configuration) (Holidays, error) { return c.Holidays(in.Body.Text) })
 }
 
-type configEffectsInput struct {
+// ConfigEffectsInput asks for a preview of the draft, with one file as it is typed.
+type ConfigEffectsInput struct {
 	Body struct {
 		Path string `json:"path,omitempty"`
 		Text string `json:"text,omitempty"`
 		All  bool   `json:"all,omitempty" doc:"looks at every record, however long that takes; otherwise at the newest 5,000"`
 	}
-}
-
-func (s configRoutes) configEffects(ctx context.Context, in *configEffectsInput) (*Body[LevelEffects], error) {
-	return configuration(s.Server, "api.configEffects", func(c Configuration) (LevelEffects, error) {
-		return c.Effects(ctx, in.Body.Path, in.Body.Text, in.Body.All)
-	})
-}
-
-// PastLevels says which percentage of the clocks of finished tickets was kept, and would have been.
-type PastLevels struct {
-	Tickets int      `json:"tickets" doc:"the newest that were looked at"`
-	Left    int      `json:"left"`
-	Kept    *float64 `json:"kept,omitempty"`
-	Would   *float64 `json:"would,omitempty"`
 }
 
 // AgreedTarget is within which time a supplier or a team has agreed to be done with a ticket.

@@ -142,10 +142,11 @@ type Configuration interface {
 	// StarterNews names the files of the starter pack that the draft lacks; TakeStarterNews puts them into it.
 	StarterNews(ctx context.Context) (StarterNews, error)
 	TakeStarterNews(ctx context.Context) (ConfigEdited, error)
-	// Form reads a file for a form, or writes a form's value into its text; Effects says what the draft would change for open tickets, with one file as it
-	// is typed. Without all, it and Rehearse look at the newest records only.
+	// Form reads a file for a form, or writes a form's value into its text.
 	Form(ctx context.Context, path, text string, value map[string]any) (ConfigForm, error)
-	Effects(ctx context.Context, path, text string, all bool) (LevelEffects, error)
+	// DraftDesks returns read-only desks that work by the draft, with the file at path replaced by text. draft applies it from now on.
+	// retroactive applies it to the past too, and is nil if the draft changes no workflow or SLA.
+	DraftDesks(ctx context.Context, path, text string) (draft, retroactive *desk.Desk, err error)
 	// Rehearse says what a rule would have done, from the histories of the records that are here.
 	Rehearse(ctx context.Context, path, text string, all bool) (Rehearsal, error)
 	// Holidays reads the days of an iCalendar file.

@@ -59,10 +59,10 @@ func (c *ownClock) isBehind() time.Duration {
 func (sh *Service) compareClocks(ctx context.Context, peer transport.Peer) {
 	var err error
 	switch {
-	case !sh.IsNode() && peer.Role == enrol.Node:
+	case !sh.replica.IsNode() && peer.Role == enrol.Node:
 		err = sh.followClock(peer.Skew)
-	case sh.IsNode() && peer.Role != enrol.Node:
-		err = sh.noteClock(ctx, peer)
+	case sh.replica.IsNode() && peer.Role != enrol.Node:
+		err = sh.replica.noteClock(ctx, peer)
 	}
 	if err != nil && ctx.Err() == nil {
 		sh.log.Warn("that two clocks are apart could not be noted; it is when the devices meet again", "error", err)
@@ -83,12 +83,12 @@ func (sh *Service) followClock(behind time.Duration) error {
 	return sh.remember()
 }
 
-func (sh *Service) noteClock(ctx context.Context, peer transport.Peer) error {
+func (s *Replica) noteClock(ctx context.Context, peer transport.Peer) error {
 	off := peer.Skew
 	if off.Abs() <= limit.ClockTolerance {
 		off = 0
 	}
-	state, err := sh.replica.Store.View(identity.DeviceRecord(peer.Device))
+	state, err := s.Store.View(identity.DeviceRecord(peer.Device))
 	if err != nil || state == nil {
 		return err
 	}
@@ -100,6 +100,6 @@ func (sh *Service) noteClock(ctx context.Context, peer transport.Peer) error {
 	if off != 0 {
 		m.Value = record.Integer(int64(off / time.Second))
 	}
-	_, err = sh.replica.Store.Append(ctx, record.Draft{Space: state.Space, Action: "note_clock", Mutations: []record.Mutation{m}})
+	_, err = s.Store.Append(ctx, record.Draft{Space: state.Space, Action: "note_clock", Mutations: []record.Mutation{m}})
 	return err
 }

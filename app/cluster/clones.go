@@ -17,8 +17,7 @@ const copiesTold = "copies/told"
 
 // tellCopies notes on a device's record that two copies of it wrote under one id, as soon as this replica holds what both wrote. So the administrators learn of
 // it wherever they work: often the copy is the only one that ever sees it.
-func (sh *Service) tellCopies(ctx context.Context) error {
-	s := sh.replica
+func (s *Replica) tellCopies(ctx context.Context) error {
 	count := s.Store.SetAside()
 	if told, err := storewatch.Progress(s.Store, copiesTold); err != nil || told >= count {
 		return err

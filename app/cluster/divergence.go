@@ -108,7 +108,7 @@ func (sh *Service) keepCompared(life context.Context) {
 		sh.apart.Store(found)
 		sh.raiseAlert()
 		renumberedBefore := renumbered
-		renumbered = sh.renumberedCount(life)
+		renumbered = sh.replica.renumberedCount(life)
 		if !slices.Equal(before.in(found.generation), found.nodes) || renumbered != renumberedBefore {
 			sh.config.Changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true})
 		}

@@ -51,7 +51,7 @@ const recoveryToldMax = 32 << 10
 
 // IsFenced reports whether this node belongs to a group that a recovery of the cluster has replaced: it decides nothing any more.
 func (sh *Service) IsFenced() bool {
-	return sh.IsNode() && sh.replica.Book.Generation() > sh.place.Generation
+	return sh.replica.IsNode() && sh.replica.Book.Generation() > sh.place.Generation
 }
 
 // followRecoveries acts when a recovery of the cluster becomes known: a node of the group before stands down, and all sessions begin anew.
@@ -120,12 +120,12 @@ func (s *Replica) leftBehind() map[record.DeviceID]string {
 }
 
 // keepNumbers keeps the numbers that records had before a recovery took them back, so that they are still found by them.
-func (sh *Service) keepNumbers(life context.Context) {
-	changes := sh.replica.Store.Subscribe(1)
+func (s *Replica) keepNumbers(life context.Context) {
+	changes := s.Store.Subscribe(1)
 	defer changes.Close()
 	for look := true; ; {
 		if look {
-			look = sh.noteNumbers(life)
+			look = s.noteNumbers(life)
 		}
 		select {
 		case <-life.Done():
@@ -140,10 +140,9 @@ func (sh *Service) keepNumbers(life context.Context) {
 }
 
 // noteNumbers reports whether records are still without a new number.
-func (sh *Service) noteNumbers(ctx context.Context) (again bool) {
-	s := sh.replica
+func (s *Replica) noteNumbers(ctx context.Context) (again bool) {
 	numbers, err := s.Store.WithdrawnNumbers()
-	sh.try(ctx, "the numbers from before the recovery cannot be read", err)
+	s.try(ctx, "the numbers from before the recovery cannot be read", err)
 	for _, was := range numbers {
 		state, err := s.Store.Committed(was.Record)
 		if err != nil || state == nil || len(state.Shown(record.FieldNumber)) == 0 {
@@ -154,7 +153,7 @@ func (sh *Service) noteNumbers(ctx context.Context) (again bool) {
 			err = s.Store.ForgetWithdrawn(ctx, was)
 		}
 		again = again || err != nil
-		sh.try(ctx, "a number from before the recovery could not be kept yet", err)
+		s.try(ctx, "a number from before the recovery could not be kept yet", err)
 	}
 	return again
 }

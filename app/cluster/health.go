@@ -51,8 +51,8 @@ func (sh Admin) Care(ctx context.Context) (api.Care, error) {
 		return care, err
 	}
 	status := sh.syncer.Status()
-	care.Checks = slices.Concat(care.Checks, sh.lacking(), sh.putBack(), sh.olderNode(status.Peers), copies, sh.config.CrashChecks, configuration)
-	care.Checks = slices.Concat(sh.historyChecks(&status), care.Checks, sh.renumberedChecks(ctx), s.damagedAttachments())
+	care.Checks = slices.Concat(care.Checks, sh.lacking(), sh.replica.putBack(), sh.olderNode(status.Peers), copies, sh.config.CrashChecks, configuration)
+	care.Checks = slices.Concat(sh.historyChecks(&status), care.Checks, sh.replica.renumberedChecks(ctx), s.damagedAttachments())
 	care.MayManage, err = sh.manages()
 	return care, err
 }
@@ -89,7 +89,7 @@ func (sh Admin) seenNodes() (api.Members, error) {
 		connected[peer.Device] = peer.Connected
 		reached = reached || peer.Connected && peer.Role == string(enrol.Node)
 	}
-	nodes, err := sh.admittedNodes()
+	nodes, err := sh.replica.admittedNodes()
 	if err != nil {
 		return view, err
 	}

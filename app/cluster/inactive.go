@@ -56,7 +56,7 @@ func (s *Replica) operator() desk.Actor {
 func (sh *Service) reportInactive(view *api.SyncStatus) {
 	switch {
 	case view.ShutOut || !sh.replica.Desk.IsInactive(sh.replica.Actor().Person):
-	case sh.IsNode():
+	case sh.replica.IsNode():
 		view.Notices = append(view.Notices, api.Check{
 			Name:     string(desk.PersonInactive),
 			Sentence: "The person of this device is inactive and cannot change records. The device continues to serve the site as a sync node.",

@@ -78,7 +78,7 @@ func (sh *Service) mayBeginGeneration() bool {
 	others := slices.ContainsFunc(sh.syncer.Status().Peers, func(p syncer.PeerStatus) bool {
 		return p.Role == enrol.Node && p.Device != s.device.ID() && !s.IsExcluded(p.Device)
 	})
-	return sh.issuer != nil && recent < generationsDailyMax && !others && sh.soleNode()
+	return sh.issuer != nil && recent < generationsDailyMax && !others && sh.replica.soleNode()
 }
 
 // beginGeneration does what holdfast recover does, on the running node. Learning of the statement makes the node enter its site again,

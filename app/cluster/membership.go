@@ -67,7 +67,7 @@ func (sh *Service) tendMembers(ctx context.Context) bool {
 		return true
 	}
 	again = sh.expel(ctx, members) || again
-	nodes, err := sh.admittedNodes()
+	nodes, err := sh.replica.admittedNodes()
 	if err != nil {
 		sh.try(ctx, "the list of nodes cannot be read", err)
 		return true
@@ -142,9 +142,9 @@ func (sh *Service) partFromMembers() (again bool) {
 	return again
 }
 
-func (sh *Service) try(ctx context.Context, what string, err error) {
+func (e *environment) try(ctx context.Context, what string, err error) {
 	if err != nil && ctx.Err() == nil {
-		sh.log.Warn(what, "error", err)
+		e.log.Warn(what, "error", err)
 	}
 }
 
@@ -158,15 +158,15 @@ func find(members []node.Member, device record.DeviceID) (node.Member, bool) {
 }
 
 // admittedNodes gives the records of the nodes that the cluster knows and that belong to its newest group.
-func (sh *Service) admittedNodes() ([]*record.State, error) {
-	rows, err := sh.replica.everyDevice()
+func (s *Replica) admittedNodes() ([]*record.State, error) {
+	rows, err := s.everyDevice()
 	if err != nil {
 		return nil, err
 	}
-	former := sh.replica.former()
+	former := s.former()
 	var nodes []*record.State
 	for _, row := range rows {
-		state, err := sh.replica.Store.Committed(row.ID)
+		state, err := s.Store.Committed(row.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -212,7 +212,7 @@ func (sh Admin) Members(context.Context) (api.Members, error) {
 func (sh Admin) outside(members []node.Member) string {
 	status := sh.syncer.Status()
 	switch {
-	case !sh.IsNode():
+	case !sh.replica.IsNode():
 		return ""
 	case sh.IsFenced():
 		return sh.fencedSentence(status.Waiting)

@@ -192,16 +192,16 @@ func (sh *Service) askToLeave(ctx context.Context, stopped bool) error {
 }
 
 // hasOtherNodes reports whether this node knows others.
-func (sh *Service) hasOtherNodes() bool {
-	nodes, err := sh.admittedNodes()
+func (s *Replica) hasOtherNodes() bool {
+	nodes, err := s.admittedNodes()
 	return err == nil && len(nodes) > 1
 }
 
 // soleNode reports whether an undamaged database shows this device as the cluster's only node.
-func (sh *Service) soleNode() bool {
-	if aside, err := sh.replica.Store.Incomplete(); err != nil || aside != "" {
+func (s *Replica) soleNode() bool {
+	if aside, err := s.Store.Incomplete(); err != nil || aside != "" {
 		return false
 	}
-	nodes, err := sh.admittedNodes()
-	return err == nil && len(nodes) == 1 && record.DeviceID(nodes[0].ID) == sh.device.ID()
+	nodes, err := s.admittedNodes()
+	return err == nil && len(nodes) == 1 && record.DeviceID(nodes[0].ID) == s.device.ID()
 }

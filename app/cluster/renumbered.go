@@ -25,8 +25,8 @@ type renumberings struct {
 
 // renumberedChecks says for a week that a recovery has renumbered records. It relies on the records alone, so every device that holds them
 // says it.
-func (sh *Service) renumberedChecks(ctx context.Context) []api.Check {
-	count := sh.renumberedCount(ctx)
+func (s *Replica) renumberedChecks(ctx context.Context) []api.Check {
+	count := s.renumberedCount(ctx)
 	if count == 0 {
 		return nil
 	}
@@ -38,8 +38,8 @@ func (sh *Service) renumberedChecks(ctx context.Context) []api.Check {
 }
 
 // renumberedCount counts the records that recoveries renumbered in the last week.
-func (sh *Service) renumberedCount(ctx context.Context) (count int) {
-	s, cache := sh.replica, &sh.renumbered
+func (s *Replica) renumberedCount(ctx context.Context) (count int) {
+	cache := &s.renumbered
 	if s.Book.Generation() == 0 {
 		return 0
 	}
@@ -47,7 +47,7 @@ func (sh *Service) renumberedCount(ctx context.Context) (count int) {
 	defer cache.mu.Unlock()
 	if revision := s.Tables.FormerNumbersRevision(); revision != cache.revision {
 		times, err := s.renumberingTimes(ctx)
-		sh.try(ctx, "the renumbered records could not be read", err)
+		s.try(ctx, "the renumbered records could not be read", err)
 		if err == nil {
 			cache.revision, cache.times = revision, times
 		}

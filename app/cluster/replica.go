@@ -44,10 +44,11 @@ type Replica struct {
 	Desk   *desk.Desk
 	Tables *query.Tables
 
-	clock     *ownClock
-	rebuild   rebuilding
-	recovered chan struct{}               // holds a value after a new recovery has become known
-	inactive  atomic.Pointer[func() bool] // whether a node said that this device's person is inactive; nil until sync starts
+	clock      *ownClock
+	rebuild    rebuilding
+	renumbered renumberings
+	recovered  chan struct{}               // holds a value after a new recovery has become known
+	inactive   atomic.Pointer[func() bool] // whether a node said that this device's person is inactive; nil until sync starts
 }
 
 // ReplicaConfig is what OpenReplica needs.

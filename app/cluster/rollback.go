@@ -13,9 +13,9 @@ const checkPutBack = "put_back"
 const putBackTold = 7 * 24 * time.Hour
 
 // putBack tells the person of this device that its data was put back to an earlier copy, where others knew of later work of it.
-func (sh *Service) putBack() []api.Check {
-	found, err := sh.replica.Store.PutBack()
-	if err != nil || found.Noticed == 0 || sh.wall().Sub(found.Noticed.Time()) > putBackTold {
+func (s *Replica) putBack() []api.Check {
+	found, err := s.Store.PutBack()
+	if err != nil || found.Noticed == 0 || s.wall().Sub(found.Noticed.Time()) > putBackTold {
 		return nil
 	}
 	return []api.Check{{

@@ -77,26 +77,25 @@ type Configuration interface {
 // sharing is all that connects this device with others: its port, the group it may be a member of, and the sessions with its peers.
 type Service struct {
 	environment
-	config     Config
-	replica    *Replica
-	begun      time.Time // when it came up
-	place      datafolder.Place
-	listener   *transport.Listener
-	dialer     *transport.Dialer
-	ledger     *enrol.FileLedger
-	issuer     *enrol.Issuer
-	node       *node.Node          // nil on a desktop that joined a cluster
-	lost       *lostcommit.Tracker // set with node
-	syncer     *syncer.Syncer
-	company    *company
-	backing    sync.Mutex  // one backup at a time: each is proven in the same folder
-	group      sync.Mutex  // one change of who is in the group, and where, at a time
-	compared   atomic.Bool // a group of one was compared with what it was before its database was rebuilt
-	whole      atomic.Bool // it has its vote again after it took everything over anew
-	apart      atomic.Pointer[rift]
-	renumbered renumberings
-	running    sync.WaitGroup
-	closers    []func() error
+	config   Config
+	replica  *Replica
+	begun    time.Time // when it came up
+	place    datafolder.Place
+	listener *transport.Listener
+	dialer   *transport.Dialer
+	ledger   *enrol.FileLedger
+	issuer   *enrol.Issuer
+	node     *node.Node          // nil on a desktop that joined a cluster
+	lost     *lostcommit.Tracker // set with node
+	syncer   *syncer.Syncer
+	company  *company
+	backing  sync.Mutex  // one backup at a time: each is proven in the same folder
+	group    sync.Mutex  // one change of who is in the group, and where, at a time
+	compared atomic.Bool // a group of one was compared with what it was before its database was rebuilt
+	whole    atomic.Bool // it has its vote again after it took everything over anew
+	apart    atomic.Pointer[rift]
+	running  sync.WaitGroup
+	closers  []func() error
 }
 
 // Start brings up port, group and sessions, as far as the device's role has them.
@@ -124,7 +123,7 @@ func Start(ctx context.Context, c Config) (*Service, error) {
 		storewatch.OnEachChange(life, sh.replica.Store, sh.log, "what was removed for good is still in a log or an index of this device; it is tried again", sh.purge)
 	})
 	sh.running.Go(func() {
-		storewatch.OnEachChange(life, sh.replica.Store, sh.log, "that a device was copied could not be noted yet", sh.tellCopies)
+		storewatch.OnEachChange(life, sh.replica.Store, sh.log, "that a device was copied could not be noted yet", sh.replica.tellCopies)
 	})
 	return sh, nil
 }
@@ -218,10 +217,10 @@ func Reachable(advertised, listening []string) []string {
 }
 
 // IsNode reports whether this device is enrolled as a node.
-func (sh *Service) IsNode() bool { return sh.replica.Trust.Identity().Role == enrol.Node }
+func (s *Replica) IsNode() bool { return s.Trust.Identity().Role == enrol.Node }
 
 func (sh *Service) startNode(ctx, life context.Context) error {
-	if !sh.IsNode() || sh.IsFenced() {
+	if !sh.replica.IsNode() || sh.IsFenced() {
 		return nil
 	}
 	if sh.replica.rebuild.Stopped && !sh.replica.rebuild.Free {
@@ -248,11 +247,11 @@ func (sh *Service) startNode(ctx, life context.Context) error {
 		protocol := transport.RaftOf(sh.place.Generation)
 		layer := transport.NewRaftLayer(sh.listener.Protocol(protocol), sh.dialer, protocol, advertised, nil)
 		config.Stream, config.Reads = layer, layer.Reads
-		config.Bootstrap, config.Sole = sh.config.Founding || sh.place.Refounds, sh.soleNode
+		config.Bootstrap, config.Sole = sh.config.Founding || sh.place.Refounds, sh.replica.soleNode
 	}
 	var err error
 	sh.node, err = node.New(ctx, config)
-	if fault.Is(err, fault.Corrupt) && !sh.place.Embedded && sh.hasOtherNodes() {
+	if fault.Is(err, fault.Corrupt) && !sh.place.Embedded && sh.replica.hasOtherNodes() {
 		sh.log.Error("This node cannot go on with its part of the group's log.", "error", err)
 		sh.node = nil
 		sh.running.Go(func() { sh.leaveGroup(life) })

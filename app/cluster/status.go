@@ -47,7 +47,7 @@ func (sh *Service) startSyncer(ctx, life context.Context) error {
 	sh.running.Go(func() { sh.tellStatus(life) })
 	sh.running.Go(func() { sh.followRecoveries(life) })
 	sh.running.Go(func() { sh.keepVersions(life, met) })
-	sh.running.Go(func() { sh.keepNumbers(life) })
+	sh.running.Go(func() { sh.replica.keepNumbers(life) })
 	sh.running.Go(func() { sh.keepRenewed(life) })
 	sh.running.Go(func() { sh.keepNearby(life) })
 	sh.running.Go(func() { sh.keepCompared(life) })
@@ -175,7 +175,7 @@ func (sh *Service) notices(status *syncer.Status) []api.Check {
 		sh.log.Warn("what happened to the configuration's folder cannot be told", "error", err)
 	}
 	return slices.Concat(
-		sh.stopped(), sh.historyChecks(status), sh.lacking(), sh.recoveredCommits(), sh.renumberedChecks(context.Background()), sh.putBack(),
+		sh.stopped(), sh.historyChecks(status), sh.lacking(), sh.recoveredCommits(), sh.replica.renumberedChecks(context.Background()), sh.replica.putBack(),
 		configuration, sh.replica.mendedChecks(),
 	)
 }
@@ -197,7 +197,7 @@ func (sh *Service) peer(p *syncer.PeerStatus) api.Peer {
 
 // shutOutSentence says what came of a device that the cluster has shut out. A desktop can be let in again, a node joins as a new one.
 func (sh *Service) shutOutSentence() string {
-	if sh.IsNode() && !sh.place.Embedded {
+	if sh.replica.IsNode() && !sh.place.Embedded {
 		return "This node was taken out of the group, and nobody shares with it any more. To make it a node again, stop it and run holdfast rejoin with an invite for a node."
 	}
 	return "An administrator shut this device out. Nobody shares with it any more; what is on it is kept. Ask an administrator."

@@ -18,7 +18,7 @@ func (sh *Service) keepUp(life context.Context) {
 	tick := time.NewTicker(upkeepTick)
 	defer tick.Stop()
 	for {
-		if err := sh.MaintainStore(life); err != nil && life.Err() == nil {
+		if err := sh.replica.MaintainStore(life, sh.config.Prefs.Get().KeepLogDays); err != nil && life.Err() == nil {
 			sh.log.Warn("the store's upkeep is done again tomorrow", "error", err)
 		}
 		if err := sh.config.Configuration.VerifyAndRepair(life); err != nil && life.Err() == nil {
@@ -35,35 +35,33 @@ func (sh *Service) keepUp(life context.Context) {
 	}
 }
 
-func (sh *Service) MaintainStore(ctx context.Context) error {
-	days := sh.config.Prefs.Get().KeepLogDays
-	if days == 0 && !sh.IsNode() {
+func (s *Replica) MaintainStore(ctx context.Context, days int) error {
+	if days == 0 && !s.IsNode() {
 		days = keepLogDays
 	}
-	s := sh.replica.Store
 	if days > 0 {
-		since := clock.At(sh.wall().AddDate(0, 0, -days))
-		for _, f := range s.Frontiers() {
-			first, err := s.LogSince(f.Space, since)
+		since := clock.At(s.wall().AddDate(0, 0, -days))
+		for _, f := range s.Store.Frontiers() {
+			first, err := s.Store.LogSince(f.Space, since)
 			if err != nil {
 				return err
 			}
-			if err := s.TrimLog(ctx, f.Space, first); err != nil {
+			if err := s.Store.TrimLog(ctx, f.Space, first); err != nil {
 				return err
 			}
 		}
 	}
-	for _, f := range s.Frontiers() {
-		covered, err := sh.replica.Desk.Covered(f.Space)
+	for _, f := range s.Store.Frontiers() {
+		covered, err := s.Desk.Covered(f.Space)
 		if err != nil {
 			return err
 		}
 		// A backup of an earlier generation may hold another history than the one that this device goes on with.
 		if covered.Generation == f.Generation {
-			if err := s.DropOwn(ctx, f.Space, f.Generation, covered.Commit); err != nil {
+			if err := s.Store.DropOwn(ctx, f.Space, f.Generation, covered.Commit); err != nil {
 				return err
 			}
 		}
 	}
-	return s.Tend(ctx)
+	return s.Store.Tend(ctx)
 }

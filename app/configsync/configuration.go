@@ -32,13 +32,14 @@ type Config struct {
 	// Desk and Tables are built from the configuration, so they return nil while Open runs.
 	Desk   func() *desk.Desk
 	Tables func() *query.Tables
+	// NewDesk returns a desk on the same store that works by other rules, for previews.
+	NewDesk func(*desk.Rulebook) (*desk.Desk, error)
 
 	Actor func() desk.Actor     // returns the person who works on this device
 	Zone  func() *time.Location // returns the site's time zone
 
-	// Rulebook and Words present a loaded configuration to the desk and to the API.
-	Rulebook func(c *config.Configuration, version string) *desk.Rulebook
-	Words    func(c *config.Configuration) api.Words
+	// RulebookExtensions add the areas' rules to each rulebook that is built from a configuration.
+	RulebookExtensions []func(*config.Configuration, *desk.Rulebook)
 
 	// Occurrences holds the areas' previews of schedules, by the folder of the files that define them.
 	Occurrences map[string]Occurrences
@@ -236,7 +237,7 @@ func (c *Service) enforce(ctx context.Context, commit config.Hash) error {
 		return fault.Newf(fault.Invalid, "program.enforce", "The published configuration has a mistake in %s, line %d: %s The one before it stays in force.",
 			problems[0].File, problems[0].Line, problems[0].What)
 	}
-	rules := c.env.Rulebook(value, short(commit))
+	rules := c.rulebookOf(value, short(commit))
 	rules.At = c.rulebookAt
 	before := c.force.Swap(&Version{
 		Commit: commit, at: c.env.Wall(), Tree: tree, Value: value, rulebook: rules, published: sync.OnceValue(c.published),
@@ -256,7 +257,7 @@ func short(commit config.Hash) string { return string(commit[:min(len(commit), 8
 func (c *Service) Rulebook() *desk.Rulebook { return c.force.Load().rulebook }
 
 // Words gives what the configuration in force calls things.
-func (c *Service) Words() api.Words { return c.env.Words(c.force.Load().Value) }
+func (c *Service) Words() api.Words { return words{c.force.Load().Value} }
 
 // The mapping of incident logs among the files.
 const (

@@ -89,5 +89,5 @@ func (c *Service) readRulebook(commit config.Hash) *desk.Rulebook {
 	if commit == "" {
 		name = "starter"
 	}
-	return c.env.Rulebook(value, name)
+	return c.rulebookOf(value, name)
 }

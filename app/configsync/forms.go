@@ -118,9 +118,8 @@ func PreviewRows(rows []query.Row, all bool) []query.Row {
 	return rows[:min(len(rows), firstLook)]
 }
 
-// DraftRules loads the draft, with the file name replaced by text, and returns it with its rulebook. It fails with fault.Invalid if the
-// draft has errors.
-func (c *Service) DraftRules(ctx context.Context, name, text string) (*config.Configuration, *desk.Rulebook, error) {
+// DraftDesks implements api.Configuration. It fails with fault.Invalid if the draft has errors.
+func (c *Service) DraftDesks(ctx context.Context, name, text string) (draft, retroactive *desk.Desk, err error) {
 	tree, err := c.draftWith(ctx, name, text)
 	if err != nil {
 		return nil, nil, err
@@ -129,7 +128,11 @@ func (c *Service) DraftRules(ctx context.Context, name, text string) (*config.Co
 	if len(problems) > 0 {
 		return nil, nil, fault.Newf(fault.Invalid, "program.Effects", "%s, line %d: %s", problems[0].File, problems[0].Line, problems[0].What)
 	}
-	rules := c.env.Rulebook(loaded, branchDraft)
+	rules := c.rulebookOf(loaded, branchDraft)
 	rules.At = c.rulebookAt
-	return loaded, rules, nil
+	if draft, err = c.env.NewDesk(rules); err != nil || loaded.Clockwork == c.InForce().Value.Clockwork {
+		return draft, nil, err
+	}
+	retroactive, err = c.env.NewDesk(c.rulebookOf(loaded, branchDraft)) // without At, the rules hold for all times
+	return draft, retroactive, err
 }

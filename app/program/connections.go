@@ -7,10 +7,8 @@ import (
 	"holdfast/app/connector"
 	"holdfast/app/gateway"
 	"holdfast/backend/core/fault"
-	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/itsm/integration/connection"
-	"holdfast/backend/itsm/monitoring/alert"
+	integrationservice "holdfast/backend/itsm/integration/service"
 )
 
 func (s *site) startConnector() error {
@@ -27,7 +25,7 @@ func (s *site) startConnector() error {
 func (p *Program) Connector() (*connector.Connector, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.site == nil || !p.site.sharing.IsNode() {
+	if p.site == nil || !p.site.replica.IsNode() {
 		return nil, fault.New(fault.Unavailable, "program.Connector", "This device is no sync node, or is still starting. Use the gateway of a node.")
 	}
 	return p.site.connector, nil
@@ -35,21 +33,15 @@ func (p *Program) Connector() (*connector.Connector, error) {
 
 // ScriptOf gives what a token opens, as far as that is agreed. Faults: fault.Forbidden, fault.Unavailable.
 func (p *Program) ScriptOf(token string) (gateway.Script, error) {
-	const op = "program.ScriptOf"
 	node, err := p.Connector()
 	if err != nil {
 		return gateway.Script{}, err
 	}
-	shelf := node.Services.Desk.AgreedShelf()
-	state := shelf.One(connection.TokenRecord(token))
-	if !alert.Admits(connection.KindToken, state, token, p.config.Wall()) {
-		return gateway.Script{}, fault.New(fault.Forbidden, op, "This token is not known, or has run out. Make one under Connections, and send it as a bearer token.")
+	person, writes, err := integrationservice.AuthorizeToken(node.Services.Desk, token, p.config.Wall())
+	if err != nil {
+		return gateway.Script{}, err
 	}
-	person := shelf.One(state.Ref(connection.FieldActsAs))
-	if person == nil || !identity.Works(person) {
-		return gateway.Script{}, fault.New(fault.Forbidden, op, "The person as whom this token acts is inactive. Choose another on its page.")
-	}
-	return gateway.Script{Operations: p.HandlerAs(person.ID), Writes: state.Text(connection.FieldRights) == connection.Writes}, nil
+	return gateway.Script{Operations: p.HandlerAs(person), Writes: writes}, nil
 }
 
 // HandlerAs returns the API with every request made in the name of person instead of this device's user.

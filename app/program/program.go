@@ -28,6 +28,7 @@ import (
 	"holdfast/app/upgrade"
 	"holdfast/backend/core/clock"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/itsm"
 	"holdfast/sync/enrol"
 )
 
@@ -233,7 +234,7 @@ func (c *Config) folder() *datafolder.Folder {
 func ForRecovery(c Config) recovery.Config {
 	c = defaults(c)
 	return recovery.Config{
-		Folder: *c.folder(), Listen: c.Listen, SettingsFile: c.settingsFile(),
+		Folder: *c.folder(), Listen: c.Listen, SettingsFile: c.settingsFile(), Kinds: itsm.Kinds(),
 		StartNode: func(ctx context.Context, listen string) (recovery.Program, error) {
 			asNode := c
 			asNode.Role, asNode.Listen = Node, listen

@@ -349,7 +349,7 @@ func TestABackupLetsDevicesForgetWhatItCovers(t *testing.T) {
 	if err := s.TrimLog(t.Context(), space, s.Frontier(space).Commit+1); err != nil {
 		t.Fatal(err)
 	}
-	if err := desktop.site.sharing.MaintainStore(t.Context()); err != nil {
+	if err := desktop.site.replica.MaintainStore(t.Context(), desktop.prefs.Get().KeepLogDays); err != nil {
 		t.Fatal(err)
 	}
 	for id, want := range map[record.ID]bool{made: false, later: true} {

@@ -150,16 +150,22 @@ func (s *site) startDesk(ctx context.Context) error {
 func (s *site) configsyncConfig() configsync.Config {
 	p := s.program
 	occurrences := map[string]configsync.Occurrences{}
+	var extensions []func(*config.Configuration, *desk.Rulebook)
 	for _, module := range itsm.Areas() {
 		maps.Copy(occurrences, module.Occurrences)
+		if module.ExtendRulebook != nil {
+			extensions = append(extensions, module.ExtendRulebook)
+		}
 	}
 	return configsync.Config{
 		Schema: itsm.ConfigSchema(), Occurrences: occurrences,
 		Dir: p.folder.Path("configuration.git"), Store: s.store, Device: p.folder.Device.ID(), Actor: s.actor, Zone: s.zone,
-		Desk:     func() *desk.Desk { return s.desk },
-		Tables:   func() *query.Tables { return s.tables },
-		Words:    func(c *config.Configuration) api.Words { return words{c} },
-		Rulebook: rulebookOf, Wall: p.config.Wall, Log: p.config.Log,
+		Desk:   func() *desk.Desk { return s.desk },
+		Tables: func() *query.Tables { return s.tables },
+		NewDesk: func(rules *desk.Rulebook) (*desk.Desk, error) {
+			return s.newDesk(s.store, func() *desk.Rulebook { return rules })
+		},
+		RulebookExtensions: extensions, Wall: p.config.Wall, Log: p.config.Log,
 	}
 }
 
@@ -320,7 +326,7 @@ func (s *site) choices(kind, field string) []api.Choice {
 
 func (s *site) offer() *api.Services {
 	return &api.Services{
-		Desk: s.desk, Kinds: s.desk.Kinds(), Store: s.store, Tables: s.tables, Search: s.index, Config: previewing{s.config, s},
+		Desk: s.desk, Kinds: s.desk.Kinds(), Store: s.store, Tables: s.tables, Search: s.index, Config: s.config,
 		Sync: cluster.Admin{Service: s.sharing}, Exchange: s.imports, Audit: s.replica, Bundles: s.bundles,
 		Files: s.files, Company: s.sharing.Presence(), Pack: s.packKeeper(), Tally: s.tally,
 		Actor: s.actor(), Device: s.program.folder.Device.ID(), Provisional: s.provisional, Now: s.program.config.Wall, Markdown: markdown.NewForRecords(),

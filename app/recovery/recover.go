@@ -11,7 +11,6 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
-	"holdfast/backend/itsm"
 	"holdfast/sync/enrol"
 	"holdfast/sync/generation"
 	"holdfast/sync/node"
@@ -122,7 +121,7 @@ func (r *recovery) open(ctx context.Context) error {
 	if r.trust, err = enrol.NewCredentials(p.Device, r.membership, nil); err != nil {
 		return err
 	}
-	r.store, err = store.Open(ctx, p.StoreConfig(itsm.Kinds()))
+	r.store, err = store.Open(ctx, p.StoreConfig(r.config.Kinds))
 	if fault.Is(err, fault.InUse) {
 		return fault.Wrap(err, fault.InUse, "program.Recover", "Holdfast runs on this data folder. Close it, then recover.")
 	}

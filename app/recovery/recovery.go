@@ -11,6 +11,7 @@ import (
 	"holdfast/app/cluster"
 	"holdfast/app/datafolder"
 	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/record"
 )
 
 // Config is what the procedures need.
@@ -18,6 +19,7 @@ type Config struct {
 	Folder       datafolder.Folder // not unlocked yet; its path may be relative
 	Listen       string            // host:port for other devices; cluster.DefaultListen when empty
 	SettingsFile string
+	Kinds        record.Catalogue // of all areas
 
 	// StartNode starts the program on the folder as a sync node, even while a rejoin is unfinished. Only Rejoin uses it.
 	StartNode func(ctx context.Context, listen string) (Program, error)

@@ -19,7 +19,6 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/store"
-	"holdfast/backend/itsm"
 	"holdfast/sync/enrol"
 	"holdfast/sync/generation"
 )
@@ -132,7 +131,7 @@ func (r *rejoining) awaitHandedOver(ctx context.Context, p Program, invite enrol
 			return fault.New(fault.Conflict, op, "This device belongs to no site. Let it join with holdfast node --join.")
 		case s.Replica().Trust.Membership().Cluster != invite.Cluster:
 			return fault.New(fault.Conflict, op, "The invite is of another cluster than the one that this node was left behind by. Nothing was changed.")
-		case !s.IsNode():
+		case !s.Replica().IsNode():
 			return fault.New(fault.Conflict, op, "This device is a desktop. A recovery leaves no desktop behind: start Holdfast, and it goes on by itself.")
 		case s.IsComplete():
 			return nil
@@ -278,7 +277,7 @@ func (r *rejoining) join(ctx context.Context) error {
 		err = before.LoadDevice()
 	}
 	if err == nil {
-		err = takeFiles(ctx, before, s.Replica().Store, &r.done)
+		err = r.takeFiles(ctx, before, s.Replica().Store)
 	}
 	if err == nil {
 		r.config.AfterStep("files taken along")
@@ -308,8 +307,8 @@ func (r *rejoining) listened() string {
 }
 
 // takeFiles copies the attached files out of this data folder, which was set aside and is unlocked: they need not travel again.
-func takeFiles(ctx context.Context, p *datafolder.Folder, into *store.Store, done *Rejoined) (err error) {
-	from, err := store.Open(ctx, p.StoreConfig(itsm.Kinds()))
+func (r *rejoining) takeFiles(ctx context.Context, p *datafolder.Folder, into *store.Store) (err error) {
+	from, err := store.Open(ctx, p.StoreConfig(r.config.Kinds))
 	if err != nil {
 		return datafolder.ExplainWrongKey(err)
 	}
@@ -330,7 +329,7 @@ func takeFiles(ctx context.Context, p *datafolder.Folder, into *store.Store, don
 		if fault.Is(err, fault.Forbidden) {
 			return nil // the cluster has removed it for good since
 		}
-		done.Files++
+		r.done.Files++
 		return err
 	})
 }

@@ -16,7 +16,6 @@ import (
 	"holdfast/backend/core/fault"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/store"
-	"holdfast/backend/itsm"
 	"holdfast/sync/backup"
 	"holdfast/sync/enrol"
 )
@@ -138,7 +137,7 @@ func (r *recovery) fill(ctx context.Context, how Restoring, key enrol.RecoveryKe
 	if err := p.LoadDevice(); err != nil {
 		return err
 	}
-	r.store, err = store.Open(ctx, p.StoreConfig(itsm.Kinds()))
+	r.store, err = store.Open(ctx, p.StoreConfig(r.config.Kinds))
 	if err != nil {
 		return err
 	}

@@ -21,6 +21,9 @@ type Module struct {
 	// Config holds the area's configuration files.
 	Config []config.Section
 
+	// ExtendRulebook adds what the area's configuration files say to the rules that the desk works by.
+	ExtendRulebook func(*config.Configuration, *desk.Rulebook)
+
 	// Jobs holds the area's background work.
 	Jobs []scheduler.Job
 

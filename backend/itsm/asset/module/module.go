@@ -18,6 +18,6 @@ func Module() area.Module {
 
 		Config: []config.Section{assetconfig.Section()},
 
-		// jobs
+		ExtendRulebook: assetservice.ExtendRulebook,
 	}
 }

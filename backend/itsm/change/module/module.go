@@ -19,6 +19,7 @@ func Module() area.Module {
 
 		Config: []config.Section{changeconfig.Section()},
 
-		Occurrences: map[string]configsync.Occurrences{"changes/periods": changeapi.UpcomingPeriods},
+		ExtendRulebook: changeservice.ExtendRulebook,
+		Occurrences:    map[string]configsync.Occurrences{"changes/periods": changeapi.UpcomingPeriods},
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"holdfast/app/apptest"
 	"holdfast/backend/itsm/integration/integrationtest"
 	reportingapi "holdfast/backend/itsm/reporting/httpapi"
+	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 )
 
 // On a Friday at 14:00 a mail comes, is answered at 14:30, and resolved on Monday at 09:00, after the clocks were put back.
@@ -33,7 +34,7 @@ func TestFiguresOfClocksTargetsAndImprovements(t *testing.T) {
 	}
 	apptest.AssertContains(t, p.Body(t, "/reports/created?where=team=Netwrok"), "No team is called")
 	file, _ := p.Services().Config.File(t.Context(), "sla/standard.yaml", "")
-	effects, err := p.Services().Config.Effects(t.Context(), file.Path, regexp.MustCompile(`resolution: .*`).ReplaceAllString(file.Text, "resolution: 4 hours"), false)
+	effects, err := ticketapi.PreviewSLAs(t.Context(), p.Services(), file.Path, regexp.MustCompile(`resolution: .*`).ReplaceAllString(file.Text, "resolution: 4 hours"), false)
 	if err != nil || *effects.Past.Kept != 100 || *effects.Past.Would != 50 {
 		t.Errorf("%+v: %v", effects.Past, err)
 	}

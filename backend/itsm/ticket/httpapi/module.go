@@ -37,6 +37,7 @@ func register(router huma.API, server *api.Server) {
 	s.registerParts(router)
 	s.registerSiteMoves(router)
 	s.registerSLANotices(router)
+	s.registerSLAPreview(router)
 	s.registerSurveys(router)
 	s.registerTickets(router)
 	s.registerVisitReport(router)

@@ -111,18 +111,17 @@ func TestWhatADraftWouldChangeForOpenTickets(t *testing.T) {
 	p.PublishFile(t, file, level("10 hours"))
 	p.ReportIncident(t)
 	p.AwaitLists(t.Context())
-	configuration := p.Services().Config
 	for resolution, want := range map[string][2]int{"10 hours": {0, 0}, "3 hours": {1, 0}, "90 hours": {0, 0}} { // the answer is due before the solution
-		got, err := configuration.Effects(t.Context(), file, level(resolution), false)
+		got, err := ticketapi.PreviewSLAs(t.Context(), p.Services(), file, level(resolution), false)
 		if err != nil || got.Tickets != 1 || [2]int{got.Earlier, got.Later} != want {
 			t.Errorf("with %s: %+v, %v", resolution, got, err)
 		}
 	}
-	none, err := configuration.Effects(t.Context(), file, "label: Standard\nkind: incident\ndefault: true\npromises: []\n", false)
+	none, err := ticketapi.PreviewSLAs(t.Context(), p.Services(), file, "label: Standard\nkind: incident\ndefault: true\npromises: []\n", false)
 	if err != nil || none.Later != 1 || none.Examples[0].After != nil {
 		t.Errorf("with nothing promised: %+v, %v", none, err)
 	}
-	if _, err := configuration.Effects(t.Context(), file, "label: 1\n", false); err == nil {
+	if _, err := ticketapi.PreviewSLAs(t.Context(), p.Services(), file, "label: 1\n", false); err == nil {
 		t.Error("a draft with mistakes has effects")
 	}
 }

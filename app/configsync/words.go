@@ -1,19 +1,14 @@
-package program
+package configsync
 
 import (
 	"maps"
 	"slices"
 
 	"holdfast/app/api"
-	"holdfast/backend/desk"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/engine/query"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
-	"holdfast/backend/itsm/asset"
-	"holdfast/backend/itsm/asset/assetconfig"
-	"holdfast/backend/itsm/change"
-	"holdfast/backend/itsm/change/changeconfig"
 	"holdfast/backend/service/automation"
 	"holdfast/backend/service/form"
 	"holdfast/backend/service/metrics"
@@ -137,40 +132,6 @@ func (w words) Agreements(isTeam func(file, name string) bool) []api.AgreedTarge
 		}
 	}
 	return agreed
-}
-
-// rulebookOf gives the desk what a configuration says.
-func rulebookOf(c *config.Configuration, version string) *desk.Rulebook {
-	return &desk.Rulebook{
-		Fields: c.Fields, Workflows: c.Workflows, Priorities: c.Priorities, Policy: c.Policy, Reminds: c.SLA.Remind(),
-		Automation: c.Automation, Recurring: c.Recurring, Approvals: c.Approvals, Configuration: c,
-		Follows: map[string]func(desk.Said) map[string]record.Value{change.Change: func(said desk.Said) map[string]record.Value {
-			return changeconfig.Rules(c).Follows(said.Value, change.FactsOf(said.Value, said.Elements, said.Of, said.Written))
-		}},
-		Choices: func(kind, field string) []record.Choice {
-			var choices []record.Choice
-			for _, choice := range c.Choices(kind, field) {
-				choices = append(choices, record.Choice{Key: choice.Key, Label: choice.Label, Hint: choice.Means})
-			}
-			return choices
-		},
-		Form: func(key string) *form.Form {
-			for i := range c.Forms {
-				if c.Forms[i].Key == key {
-					return &c.Forms[i]
-				}
-			}
-			return nil
-		},
-		Relations: func(class string) []string { return asset.RelationsOf(assetconfig.Classes(c), class) },
-		Promise: func(kind, named, priority string) (*sla.Promise, string, sla.ChangeRule) {
-			policy, promise, ok := c.SLA.Choose(kind, named, priority)
-			if !ok {
-				return nil, "", ""
-			}
-			return promise, policy.Label + " (" + version + ")", policy.OnChange
-		},
-	}
 }
 
 // Dashboards gives those of the configuration.

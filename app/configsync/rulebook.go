@@ -1,0 +1,43 @@
+package configsync
+
+import (
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/config"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/service/form"
+	"holdfast/backend/service/sla"
+)
+
+// rulebookOf returns the desk's rules from a loaded configuration. version is shown with the name of each SLA.
+func (s *Service) rulebookOf(c *config.Configuration, version string) *desk.Rulebook {
+	rules := &desk.Rulebook{
+		Fields: c.Fields, Workflows: c.Workflows, Priorities: c.Priorities, Policy: c.Policy, Reminds: c.SLA.Remind(),
+		Automation: c.Automation, Recurring: c.Recurring, Approvals: c.Approvals, Configuration: c,
+		Choices: func(kind, field string) []record.Choice {
+			var choices []record.Choice
+			for _, choice := range c.Choices(kind, field) {
+				choices = append(choices, record.Choice{Key: choice.Key, Label: choice.Label, Hint: choice.Means})
+			}
+			return choices
+		},
+		Form: func(key string) *form.Form {
+			for i := range c.Forms {
+				if c.Forms[i].Key == key {
+					return &c.Forms[i]
+				}
+			}
+			return nil
+		},
+		Promise: func(kind, named, priority string) (*sla.Promise, string, sla.ChangeRule) {
+			policy, promise, ok := c.SLA.Choose(kind, named, priority)
+			if !ok {
+				return nil, "", ""
+			}
+			return promise, policy.Label + " (" + version + ")", policy.OnChange
+		},
+	}
+	for _, extend := range s.env.RulebookExtensions {
+		extend(c, rules)
+	}
+	return rules
+}

@@ -1,0 +1,187 @@
+package httpapi
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/app/configsync"
+	"holdfast/app/metriccache"
+	"holdfast/backend/core/clock"
+	"holdfast/backend/core/limit"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/query"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/ticket"
+	ticketservice "holdfast/backend/itsm/ticket/service"
+	"holdfast/backend/service/metrics"
+)
+
+// LevelEffects say what a change of calendars and service levels would do to open tickets.
+type LevelEffects struct {
+	Tickets  int           `json:"tickets" doc:"open tickets that were looked at"`
+	Left     int           `json:"left" doc:"open tickets that were not looked at; see all"`
+	Earlier  int           `json:"earlier" doc:"due earlier, or due where nothing was promised"`
+	Later    int           `json:"later" doc:"due later, or no longer"`
+	Overdue  int           `json:"overdue" doc:"of the earlier ones, those that would be overdue at once"`
+	Past     PastLevels    `json:"past"`
+	Examples []LevelEffect `json:"examples" doc:"the first of them, by when they would be due"`
+}
+
+// LevelEffect is a ticket that would be due at another time.
+type LevelEffect struct {
+	ID     string     `json:"id"`
+	Number string     `json:"number"`
+	Title  string     `json:"title"`
+	Before *time.Time `json:"before"`
+	After  *time.Time `json:"after"`
+}
+
+// PastLevels says which percentage of the clocks of finished tickets was kept, and would have been.
+type PastLevels struct {
+	Tickets int      `json:"tickets" doc:"the newest that were looked at"`
+	Left    int      `json:"left"`
+	Kept    *float64 `json:"kept,omitempty"`
+	Would   *float64 `json:"would,omitempty"`
+}
+
+const (
+	maxPreviewExamples = 20
+	// maxPastTickets limits the finished tickets that a preview reads while somebody types.
+	maxPastTickets = 1000
+)
+
+func (s routes) registerSLAPreview(router huma.API) {
+	api.Handle(router, http.MethodPost, "/config/effects", "config-effects",
+		"What the draft would change for open tickets, with one file as it is typed", s.configEffects)
+}
+
+func (s routes) configEffects(ctx context.Context, in *api.ConfigEffectsInput) (*api.Body[LevelEffects], error) {
+	v, err := s.Services("api.configEffects")
+	if err != nil {
+		return nil, err
+	}
+	return api.Respond(PreviewSLAs(ctx, v, in.Body.Path, in.Body.Text, in.Body.All))
+}
+
+// PreviewSLAs reports what publishing the draft, with the file at path replaced by text, would change for due times and SLA compliance.
+// Without all, it reads only the newest tickets.
+func PreviewSLAs(ctx context.Context, v *api.Services, path, text string, all bool) (LevelEffects, error) {
+	draft, retroactive, err := v.Config.DraftDesks(ctx, path, text)
+	if err != nil {
+		return LevelEffects{}, err
+	}
+	effects, err := compareDueTimes(ctx, v, draft, all)
+	if err != nil || retroactive == nil {
+		return effects, err
+	}
+	effects.Past, err = compareCompliance(ctx, v, retroactive, all)
+	return effects, err
+}
+
+// compareDueTimes compares the due times of open tickets with those that the draft would give them.
+func compareDueTimes(ctx context.Context, v *api.Services, draft *desk.Desk, all bool) (LevelEffects, error) {
+	tickets, now := v.Tables.For(ticket.Incident), v.Now()
+	open := tickets.Having(map[string][]string{query.FacetPhase: {string(workflow.Open)}})
+	rows := make([]query.Row, 0, len(open))
+	for _, id := range open {
+		if row, listed := tickets.Row(id); listed {
+			rows = append(rows, row)
+		}
+	}
+	effects := LevelEffects{Examples: []LevelEffect{}}
+	for _, row := range configsync.PreviewRows(rows, all) {
+		if ctx.Err() != nil {
+			break
+		}
+		effects.Tickets++
+		state, err := v.Store.View(row.ID)
+		if err != nil {
+			return effects, err
+		}
+		if state == nil {
+			continue
+		}
+		before, after := ticketservice.NextDue(v.Desk, state), ticketservice.NextDue(draft, state)
+		if before == after {
+			continue
+		}
+		if after != 0 && (before == 0 || after < before) {
+			effects.Earlier++
+			if !after.Time().After(now) && (before == 0 || before.Time().After(now)) {
+				effects.Overdue++
+			}
+		} else {
+			effects.Later++
+		}
+		effects.Examples = append(effects.Examples, LevelEffect{
+			ID: row.ID.String(), Number: row.Number, Title: row.Title, Before: optionalTime(before), After: optionalTime(after),
+		})
+	}
+	effects.Left = len(rows) - effects.Tickets
+	slices.SortStableFunc(effects.Examples, func(a, b LevelEffect) int {
+		return cmp.Or(compareOptionalTimes(a.After, b.After), cmp.Compare(a.Number, b.Number))
+	})
+	effects.Examples = effects.Examples[:min(len(effects.Examples), maxPreviewExamples)]
+	return effects, nil
+}
+
+// compareCompliance compares the SLA compliance of finished tickets with what it would have been under the draft.
+func compareCompliance(ctx context.Context, v *api.Services, draft *desk.Desk, all bool) (past PastLevels, err error) {
+	table, now := v.Tables.For(ticket.Incident), v.Now()
+	wanted := query.Request{
+		Filters: map[string][]string{query.FacetPhase: {string(workflow.Resolved), string(workflow.Closed)}},
+		Order:   query.OrderCreated, Descending: true, Limit: limit.PageRowsMax,
+	}
+	facts := map[*desk.Desk][]metrics.Fact{v.Desk: nil, draft: nil}
+	for more := true; more && ctx.Err() == nil; wanted.Offset += wanted.Limit {
+		page, err := table.List(wanted)
+		if err != nil {
+			return past, err
+		}
+		for _, row := range page.Rows {
+			for at := range facts {
+				fact, err := metriccache.Read(ctx, v.Tally.Store, at, row.ID, now)
+				if err != nil {
+					return past, err
+				}
+				facts[at] = append(facts[at], fact)
+			}
+		}
+		past.Tickets += len(page.Rows)
+		past.Left = page.Total - past.Tickets
+		more = past.Left > 0 && len(page.Rows) > 0 && (all || past.Tickets < maxPastTickets)
+	}
+	kept, err := metrics.Called("sla")
+	q := metrics.Question{Figure: kept, Period: metrics.Period{To: now.Add(time.Second)}, Now: now}
+	before, _ := q.Answer(metrics.FactsOf(facts[v.Desk]...))
+	after, _ := q.Answer(metrics.FactsOf(facts[draft]...))
+	past.Kept, past.Would = before.Value, after.Value
+	return past, err
+}
+
+func optionalTime(stamp clock.Stamp) *time.Time {
+	if stamp == 0 {
+		return nil
+	}
+	at := stamp.Time()
+	return &at
+}
+
+// compareOptionalTimes sorts nil last.
+func compareOptionalTimes(a, b *time.Time) int {
+	switch {
+	case a == nil && b == nil:
+		return 0
+	case a == nil:
+		return 1
+	case b == nil:
+		return -1
+	}
+	return a.Compare(*b)
+}
