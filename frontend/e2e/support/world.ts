@@ -80,6 +80,8 @@ export class World {
       this.complaints.push(`${device.name}: ${error.message} (${page.url()})`);
     });
     await page.goto(device.address);
+    // The load event fires before the application has started and listens to keys.
+    await page.getByRole('heading', { level: 1 }).first().waitFor();
     return { device, page, frame: new Frame(page) };
   }
 
