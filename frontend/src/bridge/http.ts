@@ -71,10 +71,12 @@ export function fitsKeepalive(body: unknown): boolean {
   return new TextEncoder().encode(JSON.stringify(body)).length <= keepaliveBytesMax;
 }
 
+type QueryValue = string | number | boolean | readonly string[] | undefined;
+
 /** Repeats a parameter for each item of a list, and leaves out undefined, '' and false. */
 function serializeQuery(query: object): string {
   const search = new URLSearchParams();
-  for (const [name, value] of Object.entries<unknown>({ ...query })) {
+  for (const [name, value] of Object.entries<QueryValue>({ ...query })) {
     if (value === undefined || value === '' || value === false) continue;
     for (const item of [value].flat()) search.append(name, String(item));
   }

@@ -8,6 +8,13 @@ export interface Baseline {
 }
 
 const asText = (value: FieldValue): string => (typeof value === 'string' ? value : '');
+/** Converts a value to text without formatting it for a locale; '' for an empty field. */
+export function rawText(value: FieldValue | undefined): string {
+  if (value === null || value === undefined) return '';
+  if (Array.isArray(value)) return value.map(rawText).join();
+  return typeof value === 'object' ? JSON.stringify(value) : String(value);
+}
+
 const itemsOf = (value: FieldValue) => (Array.isArray(value) ? value : []);
 
 /** The members of a set of ids or keys; empty for any other value. */

@@ -2,7 +2,7 @@ import type { QueryClient } from '@tanstack/react-query';
 import { api } from '@/bridge/api';
 import type { FieldView, MadeOn, RecordView, Ref } from '@/bridge/api.gen';
 import type { Mutation } from '@/bridge/types';
-import { inverseOf, sameValue } from './mutations';
+import { inverseOf, sameValue, rawText } from './mutations';
 import { createStore } from '@/lib/store';
 
 /** One of the user's edits, with the fields that it touched before and after. */
@@ -119,7 +119,7 @@ export function planUndo(
       if (change.op !== 'transition') back.push(...[inverseOf(change, was, is)].filter((one) => one !== null));
       else if (name === 'status')
         back.push(
-          { op: 'transition', to: String(was.value), from: String(is.value), with: {} },
+          { op: 'transition', to: rawText(was.value), from: rawText(is.value), with: {} },
           ...restoreClearedFields(beside, now, is),
         );
       else if (!sameValue(was.value, is.value)) back.push({ op: 'set', field: name, value: was.value, seen: is.seen });

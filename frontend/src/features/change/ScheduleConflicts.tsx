@@ -3,7 +3,7 @@ import { IconAlertTriangle } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import { dateOrTime } from '@/lib/time';
-import { mutationsFor } from '@/state/mutations';
+import { mutationsFor, rawText } from '@/state/mutations';
 import { useLanguage, useText } from '@/state/language';
 import type { SectionProps } from '@/records/feature';
 import { ClashLine } from './ConflictLine';
@@ -20,7 +20,7 @@ export function Clashes({ record, edits }: SectionProps) {
   const [start, end] = [field('start'), field('end')];
   const move = async () => {
     if (free === null || start === undefined || end === undefined) return;
-    const length = Date.parse(String(end.value)) - Date.parse(String(start.value));
+    const length = Date.parse(rawText(end.value)) - Date.parse(rawText(start.value));
     const until = new Date(Date.parse(free) + length).toISOString();
     await edits.save('edit', [...mutationsFor(start, start, free), ...mutationsFor(end, end, until)]);
   };

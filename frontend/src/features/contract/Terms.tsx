@@ -14,6 +14,7 @@ import { dayOf } from '@/lib/days';
 import { updateCachedRecord } from '@/state/edits';
 import { useLanguage, useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
+import { rawText } from '@/state/mutations';
 import { toastError } from '@/state/toasts';
 import type { SectionProps } from '@/records/feature';
 import { type Figure, Figures } from '@/entities/reports/MetricSummary';
@@ -38,7 +39,7 @@ export function Terms({ record, edits }: SectionProps) {
   const [busy, setBusy] = useState(false);
   const { data: terms } = useQuery(queries.contractTerms(record.id));
   if (terms === undefined) return null;
-  const status = String(record.fields.find((field) => field.name === 'status')?.value ?? '');
+  const status = rawText(record.fields.find((field) => field.name === 'status')?.value);
   const ended = over.includes(status);
   const renew = async () => {
     setBusy(true);

@@ -7,6 +7,7 @@ import { useText } from '@/state/language';
 import { useKind } from '@/records/kinds';
 import { RecordLink } from '@/records/links';
 import { useLinking } from '@/records/page/Links';
+import { rawText } from '@/state/mutations';
 import classes from './ticket.module.css';
 
 const shownMax = 6;
@@ -24,7 +25,7 @@ export function CallersDevices({
   const { detail } = useKind('asset');
   const caller = ticket.fields.find((field) => field.name === 'caller')?.value;
   const known = detail !== undefined && typeof caller === 'string' && caller !== '';
-  const request = { view: 'open', sort: 'title', filter: [`user:${String(caller)}`], fields: ['class', 'asset_tag'] };
+  const request = { view: 'open', sort: 'title', filter: [`user:${rawText(caller)}`], fields: ['class', 'asset_tag'] };
   const { data } = useQuery({ ...queries.recordPage(['asset'], request, 0, shownMax), enabled: known });
   const links = useQuery(queries.links(ticket.id)).data?.links ?? [];
   const link = useLinking(ticket.id);

@@ -6,7 +6,7 @@ import { rateField, rateText } from '@/lib/numbers';
 import { dateOrTime, dayText, parseInstant } from '@/lib/time';
 import { dayMeant } from '@/lib/dateOnly';
 import { siteZone, zoneNames } from '@/lib/zone';
-import { asList } from '@/state/mutations';
+import { asList, rawText } from '@/state/mutations';
 import { choicesOf, targetOf } from '@/state/metadata';
 
 /** All that an input needs to know of a field. */
@@ -100,8 +100,8 @@ export function valueText(
     case 'flag':
       return value === true ? t.common.yes : t.common.no;
     case 'instant': {
-      const at = parseInstant(String(value));
-      if (at === null) return String(value);
+      const at = parseInstant(rawText(value));
+      if (at === null) return rawText(value);
       return field.day === true ? dayText(dayMeant(at), language) : dateOrTime(at, language);
     }
     case 'money':
@@ -109,11 +109,11 @@ export function valueText(
     case 'integer':
       return Number(value).toLocaleString(language);
     case 'choice':
-      return display !== undefined && display !== '' ? t.common.word(display) : labelOf(choices, String(value));
+      return display !== undefined && display !== '' ? t.common.word(display) : labelOf(choices, rawText(value));
     case 'ref':
       return display ?? '';
     default:
-      return field.name === rateField ? rateText(String(value), language) : String(value);
+      return field.name === rateField ? rateText(rawText(value), language) : rawText(value);
   }
 }
 

@@ -8,6 +8,7 @@ import { fieldLabel } from '@/lib/i18n';
 import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useMay } from '@/state/metadata';
+import { rawText } from '@/state/mutations';
 import { FieldConflict } from '../fields/ConflictCard';
 import { Property } from '../fields/Property';
 import { RefShow } from '../fields/RefValue';
@@ -99,7 +100,7 @@ interface StateProps {
 
 function State({ record, field, phase, edits, open, setOpen }: StateProps) {
   const t = useText();
-  const key = String(field.value);
+  const key = rawText(field.value);
   const label = field.display === undefined || field.display === '' ? key : field.display;
   return (
     <div>
@@ -168,7 +169,7 @@ function AnyProperty({ record, kind, field, edits }: AnyPropertyProps) {
               <ActionIcon
                 size={22}
                 aria-label={`${t.common.open}: ${field.display ?? ''}`}
-                renderRoot={(props) => <LinkTo id={String(field.value)} kind={target} {...props} />}
+                renderRoot={(props) => <LinkTo id={rawText(field.value)} kind={target} {...props} />}
               >
                 <IconArrowUpRight size={14} stroke={1.5} />
               </ActionIcon>

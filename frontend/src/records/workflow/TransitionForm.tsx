@@ -7,6 +7,7 @@ import { useDraft } from '@/state/drafts';
 import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { useMeta } from '@/state/metadata';
+import { rawText } from '@/state/mutations';
 import { Dialog } from '@/ui/Dialog';
 import { FieldInput } from '../fields/FieldInput';
 import { specOf } from '../fields/spec';
@@ -54,7 +55,7 @@ export function TransitionForm({ record, from, next, edits, close }: TransitionF
   const [busy, setBusy] = useState(false);
   // A second click comes before the first one has drawn anything, or while the form is going.
   const taken = useRef(false);
-  const missing = asked.filter(({ name }) => String(values[name] ?? '') === '');
+  const missing = asked.filter(({ name }) => rawText(values[name]) === '');
   const submit = async () => {
     setTried(true);
     if (missing.length > 0 || taken.current) return;
