@@ -107,7 +107,7 @@ func (s *Server) reassignApproval(ctx context.Context, in *reassignInput) (*Body
 	if err != nil {
 		return nil, err
 	}
-	if state, err = v.Desk.Reassign(ctx, v.Actor, state.ID, from, to); err != nil {
+	if state, err = v.Desk.Approvals().Reassign(ctx, v.Actor, state.ID, from, to); err != nil {
 		return nil, err
 	}
 	return Respond(v.RecordView(state), nil)
@@ -222,8 +222,8 @@ func (s *Server) vote(ctx context.Context, in *voteInput) (*Body[RecordView], er
 			return nil, err
 		}
 	}
-	ballot.Alone = v.Desk.Escalated(state, v.Actor.Person, v.Now()) && len(v.Desk.SpeaksFor(state, ballot.Meeting, v.Actor.Person)) == 0
-	if state, err = v.Desk.Vote(ctx, v.Actor, state.ID, ballot); err != nil {
+	ballot.Alone = v.Desk.Approvals().Escalated(state, v.Actor.Person, v.Now()) && len(v.Desk.Approvals().SpeaksFor(state, ballot.Meeting, v.Actor.Person)) == 0
+	if state, err = v.Desk.Approvals().Vote(ctx, v.Actor, state.ID, ballot); err != nil {
 		return nil, err
 	}
 	return Respond(v.RecordView(state), settleLateVotes(ctx, v, state))
@@ -250,7 +250,7 @@ func settleLateVotes(ctx context.Context, v *Services, state *record.State) erro
 
 // ApprovalView gives how it stands with what a record asks for; nil where nobody was asked.
 func (v *Services) ApprovalView(state *record.State) *ApprovalView {
-	stands := v.Desk.ApprovalOf(state, v.Actor.Person)
+	stands := v.Desk.Approvals().ApprovalOf(state, v.Actor.Person)
 	if stands == nil {
 		return nil
 	}
@@ -276,7 +276,7 @@ func (v *Services) ApprovalView(state *record.State) *ApprovalView {
 			view.For = v.Ref(stands.Seat)
 		}
 	}
-	if stands.Open && stands.Result.Outcome == approval.Waiting && v.Desk.Escalated(state, v.Actor.Person, v.Now()) {
+	if stands.Open && stands.Result.Outcome == approval.Waiting && v.Desk.Approvals().Escalated(state, v.Actor.Person, v.Now()) {
 		view.May, view.Escalated, view.For = true, true, nil
 	}
 	if may, err := v.Desk.May(v.Actor.Person, []string{policy.ApprovalReassign}); err == nil && may[policy.ApprovalReassign] && stands.Open {

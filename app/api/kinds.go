@@ -61,7 +61,7 @@ func (s *Server) listKinds(_ context.Context, _ *None) (*Body[KindList], error) 
 	list := KindList{Kinds: make([]KindDetail, 0, len(v.Kinds))}
 	for i := range v.Kinds {
 		kind := &v.Kinds[i]
-		may, err := v.Desk.RightsIn(v.Actor.Person, kind.Name)
+		may, err := v.Desk.Permissions().RightsIn(v.Actor.Person, kind.Name)
 		if err != nil {
 			return nil, err
 		}

@@ -312,7 +312,7 @@ func applyEdit(ctx context.Context, v *Services, state *record.State, action str
 		}
 		intent.Mutations = append(intent.Mutations, mutation)
 	}
-	if err := v.Desk.HeldBack(state, v.Actor.Person, intent.Mutations, v.Now()); err != nil {
+	if err := v.Desk.Approvals().HeldBack(state, v.Actor.Person, intent.Mutations, v.Now()); err != nil {
 		return nil, err
 	}
 	return v.Desk.Change(ctx, v.Actor, intent)

@@ -70,7 +70,7 @@ func (v *Services) RecordView(state *record.State) RecordView {
 		Provisional: v.Provisional(state), Title: state.Shown(kind.Title).AsText(), Archived: state.Archived, Pending: state.Pending,
 		CreatedAt: OriginTime(state.Created), CreatedBy: v.Ref(openedBy(state)), ChangedAt: state.LastChange(trait.SLALogFields...).Time(),
 		Fields: make([]FieldView, 0, len(kind.Fields)), DuplicateOf: []Ref{}, Newer: !known || v.holdsNewer(kind, state),
-		Sight: base64.RawURLEncoding.EncodeToString(v.Desk.Sight(state)),
+		Sight: base64.RawURLEncoding.EncodeToString(v.Desk.Approvals().Sight(state)),
 	}
 	if number := state.Shown("number").AsText(); number != "" {
 		view.Number = &number

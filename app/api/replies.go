@@ -77,7 +77,7 @@ func replyMutations(v *Services, kind *record.Kind, state *record.State, key str
 
 // wordFor gives what a text can say of its record, by the placeholder, and who writes it.
 func wordFor(v *Services, state *record.State) func(placeholder string) string {
-	words := v.Desk.Words(state)
+	words := v.Desk.Automation().Words(state)
 	return func(placeholder string) string {
 		switch placeholder {
 		case "number":

@@ -225,7 +225,7 @@ func (s *Server) newest(ctx context.Context, in *newestInput) (*Body[Newest], er
 
 // EditsSinceDecision gives what a decision on a record did not see: the given one, or the last that was applied.
 func (v *Services) EditsSinceDecision(ctx context.Context, id record.ID, kind string, decision *record.Edit) ([]DifferenceView, error) {
-	if !v.Desk.Judged(kind) {
+	if !v.Desk.Approvals().Judged(kind) {
 		return nil, nil
 	}
 	changes, err := v.Store.History(ctx, id)
@@ -233,7 +233,7 @@ func (v *Services) EditsSinceDecision(ctx context.Context, id record.ID, kind st
 		return nil, err
 	}
 	var views []DifferenceView
-	for _, one := range v.Desk.Differences(kind, changes, decision) {
+	for _, one := range v.Desk.Approvals().Differences(kind, changes, decision) {
 		views = append(
 			views,
 			DifferenceView{

@@ -126,15 +126,15 @@ func (s *Server) changeMany(ctx context.Context, in *changeManyInput) (*Body[Man
 			}
 		}
 		if macro != nil {
-			done, err := v.Desk.MacroChanges(v.Actor, state, macro, wordFor(v, state))
+			done, err := v.Desk.Automation().MacroChanges(v.Actor, state, macro, wordFor(v, state))
 			if err != nil {
 				unfit = append(unfit, desk.Unfit{Record: id, Why: err})
 				continue
 			}
 			preset = append(preset, done...)
 		}
-		typed, kept := v.Desk.KeepExisting(state, typed)
-		preset, keptToo := v.Desk.KeepExistingInPreset(state, preset)
+		typed, kept := v.Desk.Transitions().KeepExisting(state, typed)
+		preset, keptToo := v.Desk.Transitions().KeepExistingInPreset(state, preset)
 		intent := desk.Intent{Record: id, Action: in.Body.Action, Mutations: slices.Concat(typed, preset), Kept: slices.Concat(kept, keptToo)}
 		intents = append(intents, intent)
 	}

@@ -37,7 +37,7 @@ func (s *Replica) admitted(ctx context.Context, a enrol.Admission) error {
 	if s.Desk.IsInactive(facts.Person) {
 		return inactiveInvitee("program.admitted")
 	}
-	edit, err := s.Desk.Admit(ctx, facts, a.PersonName, s.Tables.For(identity.Person).Len() == 0)
+	edit, err := s.Desk.Cluster().Admit(ctx, facts, a.PersonName, s.Tables.For(identity.Person).Len() == 0)
 	if fault.Is(err, fault.Conflict) {
 		return fault.Wrap(err, enrol.InviteUsed, "program.admitted", fault.SentenceOf(err))
 	}

@@ -60,7 +60,7 @@ func (sh Admin) Backup(ctx context.Context, file string) (api.Backup, error) {
 	if err := s.Store.SetMeta(ctx, lastBackupName, raw); err != nil {
 		return view, err
 	}
-	sh.try(ctx, "how far the backup goes could not be told to the others; the next one tells", s.Desk.AnnounceBackup(ctx, s.Maintainer(), made.Head.Frontiers))
+	sh.try(ctx, "how far the backup goes could not be told to the others; the next one tells", s.Desk.Cluster().AnnounceBackup(ctx, s.Maintainer(), made.Head.Frontiers))
 	return view, nil
 }
 

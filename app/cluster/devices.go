@@ -89,7 +89,7 @@ func (sh Admin) ShutOut(ctx context.Context, id string, wish api.ShutOutWish) er
 	if err := sh.mayShutOut(op); err != nil {
 		return err
 	}
-	return sh.replica.Desk.Revoke(ctx, sh.replica.operator(), device, desk.Revocation{Why: wish.Why, As: wish.As, Wipe: wish.Wipe})
+	return sh.replica.Desk.Cluster().Revoke(ctx, sh.replica.operator(), device, desk.Revocation{Why: wish.Why, As: wish.As, Wipe: wish.Wipe})
 }
 
 // LetIn lets a device that was shut out take part again, from when that is agreed.
@@ -102,7 +102,7 @@ func (sh Admin) LetIn(ctx context.Context, id string) error {
 	if err := sh.mayShutOut(op); err != nil {
 		return err
 	}
-	return sh.replica.Desk.LetIn(ctx, sh.replica.operator(), device)
+	return sh.replica.Desk.Cluster().LetIn(ctx, sh.replica.operator(), device)
 }
 
 // mayShutOut checks that the person of this device may say which devices take part. Nobody in particular works on a node, and may.

@@ -91,7 +91,7 @@ func (sh *Service) reinstate(ctx context.Context) (again bool) {
 		return false
 	}
 	identity := sh.replica.Trust.Identity()
-	_, err := sh.replica.Desk.Reinstate(ctx, desk.DeviceFacts{
+	_, err := sh.replica.Desk.Cluster().Reinstate(ctx, desk.DeviceFacts{
 		Key: sh.device.PublicKey(), Name: identity.Name, Role: string(enrol.Node), Site: identity.Site(), Person: identity.Person, Address: sh.Address(),
 	})
 	sh.try(ctx, "this device could not be entered as a node yet", err)
@@ -149,7 +149,7 @@ func (s *Replica) noteNumbers(ctx context.Context) (again bool) {
 			again = true
 			continue
 		}
-		if _, err = s.Desk.FormerNumber(ctx, s.Maintainer(), was.Record, was.Number); err == nil {
+		if _, err = s.Desk.Cluster().FormerNumber(ctx, s.Maintainer(), was.Record, was.Number); err == nil {
 			err = s.Store.ForgetWithdrawn(ctx, was)
 		}
 		again = again || err != nil
@@ -188,7 +188,7 @@ func (sh Admin) RecoveryKey(ctx context.Context, keep bool) (string, error) {
 			return "", err
 		}
 	}
-	edit, err := sh.replica.Desk.KeepAuthority(ctx, desk.Actor{}, sealed, recipient)
+	edit, err := sh.replica.Desk.Cluster().KeepAuthority(ctx, desk.Actor{}, sealed, recipient)
 	if err != nil {
 		return "", err
 	}

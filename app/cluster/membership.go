@@ -284,7 +284,7 @@ func (sh Admin) Remove(ctx context.Context, id string) error {
 		return err
 	}
 	out := desk.Revocation{Why: "Taken out of the group of nodes", As: identity.Left}
-	if err := sh.replica.Desk.Revoke(ctx, sh.replica.operator(), device, out); err != nil {
+	if err := sh.replica.Desk.Cluster().Revoke(ctx, sh.replica.operator(), device, out); err != nil {
 		return err
 	}
 	err = sh.node.Remove(ctx, device)

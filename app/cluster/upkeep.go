@@ -52,7 +52,7 @@ func (s *Replica) MaintainStore(ctx context.Context, days int) error {
 		}
 	}
 	for _, f := range s.Store.Frontiers() {
-		covered, err := s.Desk.Covered(f.Space)
+		covered, err := s.Desk.Cluster().Covered(f.Space)
 		if err != nil {
 			return err
 		}

@@ -108,7 +108,7 @@ func (c *Service) offer(ctx context.Context, message string) (api.Publication, r
 	if err != nil {
 		return api.Publication{}, none, err
 	}
-	edit, err := c.env.Desk().Publish(ctx, c.env.Actor(), string(from), string(draft), pack)
+	edit, err := c.env.Desk().Cluster().Publish(ctx, c.env.Actor(), string(from), string(draft), pack)
 	return api.Publication{Commit: string(draft)}, edit, err
 }
 

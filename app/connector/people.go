@@ -96,7 +96,7 @@ func (j *job) sparingLastAdministrator(updates []people.Update) (rest []people.U
 		if !update.Fields[identity.FieldActive].Equal(record.Flag(false)) {
 			continue
 		}
-		if last, err := j.desk.IsLastAdministrator(update.ID); last || err != nil {
+		if last, err := j.desk.Permissions().IsLastAdministrator(update.ID); last || err != nil {
 			return slices.Delete(updates, i, i+1), last, err
 		}
 	}

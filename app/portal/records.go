@@ -183,7 +183,7 @@ func (v *visit) vote() error {
 		return errNotHere
 	}
 	ballot := desk.Ballot{Round: round, Yes: v.Typed("vote") == "yes", Reason: v.Typed("reason"), Alone: page.Asked.Approval.Escalated}
-	if _, err := v.services.Desk.Vote(v.r.Context(), v.services.Actor, page.ID, ballot); err != nil {
+	if _, err := v.services.Desk.Approvals().Vote(v.r.Context(), v.services.Actor, page.ID, ballot); err != nil {
 		v.Mistake = fault.SentenceOf(err)
 		return v.recordPage()
 	}

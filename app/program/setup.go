@@ -148,7 +148,7 @@ func (p *Program) settle(ctx context.Context, membership *enrol.Membership, foun
 func (p *Program) begin(ctx context.Context, founding desk.Founding, f api.FirstSite) error {
 	s := p.site
 	founding.Address = s.sharing.Address()
-	first, err := s.desk.Found(ctx, founding)
+	first, err := s.desk.Cluster().Found(ctx, founding)
 	if err != nil {
 		return err
 	}

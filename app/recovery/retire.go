@@ -28,7 +28,7 @@ func (r *rejoining) retire(ctx context.Context, s *cluster.Replica, former recor
 	err := committed(func(*record.State) bool { return !s.HasPendingEditsOf(former) })
 	if err == nil {
 		out := desk.Revocation{Why: "It joined again as " + s.Trust.Device().ID().String(), As: identity.Left}
-		err = s.Desk.Revoke(within, s.Maintainer(), former, out)
+		err = s.Desk.Cluster().Revoke(within, s.Maintainer(), former, out)
 	}
 	if err == nil {
 		err = committed(func(state *record.State) bool { return len(state.Shown(identity.FieldRevoked)) > 0 })

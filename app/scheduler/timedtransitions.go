@@ -62,7 +62,7 @@ func (r *resolved) closeResolved(ctx context.Context, env *Env) error {
 // moveOn proposes what is due by now among the records of a table that wait, and notes in seen when the others will be.
 func (r *resolved) moveOn(ctx context.Context, env *Env, table *query.Table, now time.Time, seen map[record.ID]closing, due *Proposals) error {
 	phases := []string{string(workflow.Resolved), string(workflow.Paused)}
-	if r.rules.WaitsForQuiet() || slices.ContainsFunc(table.Kinds(), env.Desk.GoesByDays) {
+	if r.rules.WaitsForQuiet() || slices.ContainsFunc(table.Kinds(), env.Desk.Timers().GoesByDays) {
 		phases = append(phases, string(workflow.Open))
 	}
 	ids := table.Having(map[string][]string{query.FacetPhase: phases})
@@ -87,7 +87,7 @@ func (r *resolved) moveOn(ctx context.Context, env *Env, table *query.Table, now
 		if state == nil {
 			continue
 		}
-		draft, isDue, next := env.Desk.Timed(env.Store, state, now)
+		draft, isDue, next := env.Desk.Timers().Timed(env.Store, state, now)
 		if isDue {
 			if err := due.Add(ctx, draft); err != nil {
 				return err

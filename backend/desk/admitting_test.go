@@ -33,7 +33,7 @@ func TestWhoeverIsInvitedMayWork(t *testing.T) {
 			}
 			facts := desk.DeviceFacts{Key: b.key("c"), Name: "Mei's laptop", Role: identity.RoleDesktop, Site: "LYO", Person: mei}
 			for range 2 { // as when the answer to the first was lost
-				if _, err := b.Admit(t.Context(), facts, "", false); err != nil {
+				if _, err := b.Cluster().Admit(t.Context(), facts, "", false); err != nil {
 					t.Fatal(err)
 				}
 			}

@@ -22,7 +22,7 @@ const (
 
 // Reroutes gives the system's edits that pass the pending approvals of inactive people on to others, and route approvals without an
 // approver once somebody is eligible.
-func (d *Desk) Reroutes() ([]record.Draft, error) {
+func (d Approvals) Reroutes() ([]record.Draft, error) {
 	var drafts []record.Draft
 	shelf := d.AgreedShelf()
 	for _, kind := range d.Kinds().Having(trait.Approved) {
@@ -40,7 +40,7 @@ func (d *Desk) Reroutes() ([]record.Draft, error) {
 }
 
 // decisionStates gives the states in which records of a kind may wait for approval.
-func (d *Desk) decisionStates(kind string) (keys []string) {
+func (d Approvals) decisionStates(kind string) (keys []string) {
 	machine, alive := d.Machine(kind)
 	if !alive {
 		return nil
@@ -54,7 +54,7 @@ func (d *Desk) decisionStates(kind string) (keys []string) {
 }
 
 // pendingRound gives the round that a record waits for, or nil.
-func (d *Desk) pendingRound(r record.Reader, state *record.State) *approval.Round {
+func (d Approvals) pendingRound(r record.Reader, state *record.State) *approval.Round {
 	if state == nil || state.Archived || !d.deciding(state) || d.IsWorkedOnElsewhere(r, state) {
 		return nil
 	}
@@ -62,7 +62,7 @@ func (d *Desk) pendingRound(r record.Reader, state *record.State) *approval.Roun
 }
 
 // unfilledGroup gives the first binding group of a record's policy if nobody in the round can decide, and nil otherwise.
-func (d *Desk) unfilledGroup(state *record.State, round *approval.Round) *approval.Asked {
+func (d Approvals) unfilledGroup(state *record.State, round *approval.Round) *approval.Asked {
 	if approval.CanDecide(round.Groups) {
 		return nil
 	}
@@ -76,7 +76,7 @@ func (d *Desk) unfilledGroup(state *record.State, round *approval.Round) *approv
 
 // reroute gives the entry that amends a record's round, and reports whether its approvers have to change.
 func (d *Decider) reroute(r record.Reader, state *record.State) (record.Mutation, bool) {
-	round := d.desk.pendingRound(r, state)
+	round := d.desk.Approvals().pendingRound(r, state)
 	if round == nil {
 		return record.Mutation{}, false
 	}
@@ -84,8 +84,8 @@ func (d *Decider) reroute(r record.Reader, state *record.State) (record.Mutation
 	yes, _, _ := machine.Decision(state.Text(trait.FieldStatus))
 	result := approval.Tally(round, approval.VotesOn(state))
 	groups, changed := approval.Reroute(round, &result, d.substitutes(r, state, yes))
-	if d.desk.unfilledGroup(state, round) != nil {
-		if eligible := d.eligibleGroups(r, state, *round, d.desk.approvers(state), yes); approval.CanDecide(eligible) {
+	if d.desk.Approvals().unfilledGroup(state, round) != nil {
+		if eligible := d.eligibleGroups(r, state, *round, d.desk.Approvals().approvers(state), yes); approval.CanDecide(eligible) {
 			groups, changed = eligible, true
 		}
 	}
@@ -110,7 +110,7 @@ func (d *Decider) substitutes(r record.Reader, state *record.State, yes workflow
 		Inactive: func(person record.ID) bool { return isInactive(r, person) },
 		For: func(group *approval.Group, person record.ID) []record.ID {
 			candidates := standIns(r, state, person)
-			if policy := d.desk.approvers(state); policy != nil {
+			if policy := d.desk.Approvals().approvers(state); policy != nil {
 				for i := range policy.Groups {
 					if asked := &policy.Groups[i]; asked.Label == group.Label && asked.Label != "" {
 						candidates = append(candidates, d.called(r, state, asked)...)
@@ -137,7 +137,7 @@ func WithoutInactive(r record.Reader, ids []record.ID) []record.ID {
 
 // Reassign passes one approver's pending approval on to another person. The votes of the others still count.
 // With a zero from, it assigns an approver to an approval that has none.
-func (d *Desk) Reassign(ctx context.Context, actor Actor, id, from, to record.ID) (*record.State, error) {
+func (d Approvals) Reassign(ctx context.Context, actor Actor, id, from, to record.ID) (*record.State, error) {
 	const op = "desk.Reassign"
 	state, err := d.Find(op, id)
 	if err != nil {
@@ -155,7 +155,7 @@ func (d *Desk) Reassign(ctx context.Context, actor Actor, id, from, to record.ID
 }
 
 // reassignment gives the entry that amends a record's round, or the reason why the approval cannot be reassigned.
-func (d *Desk) reassignment(r record.Reader, state *record.State, item, from, to record.ID) (record.Mutation, *record.Reason) {
+func (d Approvals) reassignment(r record.Reader, state *record.State, item, from, to record.ID) (record.Mutation, *record.Reason) {
 	refuse := func(code fault.Code, sentence string) (record.Mutation, *record.Reason) {
 		return record.Mutation{}, &record.Reason{Code: string(code), Sentence: sentence}
 	}
@@ -193,7 +193,7 @@ func reassigns(action string, m *record.Mutation) bool {
 }
 
 // invalidReassignment refuses a person's approval round unless it is a valid reassignment of the current one.
-func (d *Desk) invalidReassignment(r record.Reader, m *record.Mutation) (*record.Reason, error) {
+func (d Approvals) invalidReassignment(r record.Reader, m *record.Mutation) (*record.Reason, error) {
 	state, err := r.Committed(m.Record)
 	if err != nil {
 		return nil, err

@@ -26,7 +26,7 @@ func askedOf(t *testing.T, group approval.Asked) *bench {
 // reroute proposes each reroute twice, as two successive leaders may.
 func (b *bench) reroute() {
 	b.t.Helper()
-	drafts, err := b.Reroutes()
+	drafts, err := b.Approvals().Reroutes()
 	must(b.t, err)
 	_, err = b.Append(b.t.Context(), slices.Concat(drafts, drafts)...)
 	must(b.t, err)
@@ -48,7 +48,7 @@ func TestAnInactiveApproverIsReplacedAndOtherVotesStay(t *testing.T) {
 	if err := b.vote("d", dora, id, true, ""); fault.CodeOf(err) != desk.PersonInactive {
 		t.Errorf("she still votes: %v", err)
 	}
-	if seat := b.ApprovalOf(b.committed[id], dora).Seat; seat != (record.ID{}) {
+	if seat := b.Approvals().ApprovalOf(b.committed[id], dora).Seat; seat != (record.ID{}) {
 		t.Error("she is still offered the vote")
 	}
 	b.reroute()
@@ -97,11 +97,11 @@ func TestAnAdministratorReassignsAnApproval(t *testing.T) {
 	b := askedOf(t, approval.Asked{People: []string{"c", "d"}, Quorum: approval.All})
 	id := b.wanted()
 	offline := b.committed[id]
-	if _, err := b.Reassign(t.Context(), tech, id, dora, ana); !fault.Is(err, fault.Forbidden) {
+	if _, err := b.Approvals().Reassign(t.Context(), tech, id, dora, ana); !fault.Is(err, fault.Forbidden) {
 		t.Errorf("a technician reassigns: %v", err)
 	}
 	for _, to := range []record.ID{ben, cleo, id} { // the requester, somebody of the same group, and no person
-		if _, err := b.Reassign(t.Context(), admin, id, dora, to); !fault.Is(err, fault.Invalid) {
+		if _, err := b.Approvals().Reassign(t.Context(), admin, id, dora, to); !fault.Is(err, fault.Invalid) {
 			t.Errorf("reassigning to %v: %v", to, err)
 		}
 	}
@@ -109,7 +109,7 @@ func TestAnAdministratorReassignsAnApproval(t *testing.T) {
 	b.force("a", ana, id, "reassign", record.Mutation{Op: record.OpAppend, Field: "approvals", Item: smaller.ID, Value: smaller.Entry()})
 	b.expect(record.Parked, "round_closed")
 
-	_, err := b.Reassign(t.Context(), admin, id, dora, ana)
+	_, err := b.Approvals().Reassign(t.Context(), admin, id, dora, ana)
 	must(t, err)
 	b.waitsFor(id, ana, cleo)
 	b.folded = map[record.ID]*record.State{id: offline}
@@ -154,24 +154,24 @@ func TestAnAdministratorAssignsAMissingApprover(t *testing.T) {
 		"caller": record.Ref(ben), "channel": record.Text("self_service"), "service": record.Ref(service),
 	})
 	var nobody record.ID
-	if _, err := b.Reassign(t.Context(), admin, id, nobody, cleo); fault.CodeOf(err) != desk.RoundClosed {
+	if _, err := b.Approvals().Reassign(t.Context(), admin, id, nobody, cleo); fault.CodeOf(err) != desk.RoundClosed {
 		t.Errorf("an approver is added although there is one: %v", err)
 	}
 	b.deactivate(dora)
 	b.reroute()
 	b.says(id, "awaiting_approval", 0)
-	if drafts, err := b.Reroutes(); err != nil || len(drafts) > 0 {
+	if drafts, err := b.Approvals().Reroutes(); err != nil || len(drafts) > 0 {
 		t.Errorf("it is rerouted although nobody is eligible: %v, %v", drafts, err)
 	}
-	if _, err := b.Reassign(t.Context(), tech, id, nobody, cleo); !fault.Is(err, fault.Forbidden) {
+	if _, err := b.Approvals().Reassign(t.Context(), tech, id, nobody, cleo); !fault.Is(err, fault.Forbidden) {
 		t.Errorf("a technician assigns an approver: %v", err)
 	}
 	for _, to := range []record.ID{ana, ben, dora} { // the filer, the requester and an inactive person
-		if _, err := b.Reassign(t.Context(), admin, id, nobody, to); !fault.Is(err, fault.Invalid) {
+		if _, err := b.Approvals().Reassign(t.Context(), admin, id, nobody, to); !fault.Is(err, fault.Invalid) {
 			t.Errorf("assigning %v: %v", to, err)
 		}
 	}
-	_, err := b.Reassign(t.Context(), admin, id, nobody, cleo)
+	_, err := b.Approvals().Reassign(t.Context(), admin, id, nobody, cleo)
 	must(t, err)
 	b.waitsFor(id, cleo)
 	must(t, b.vote("c", cleo, id, true, ""))
@@ -186,13 +186,13 @@ func TestARequestFiledWithoutAnEligibleApproverIsRoutedLater(t *testing.T) {
 		"caller": record.Ref(ben), "channel": record.Text("self_service"), "service": record.Ref(service),
 	})
 	b.says(id, "awaiting_approval", 0)
-	if got := b.ApprovalOf(b.committed[id], ana); got == nil || !got.NoApprover {
+	if got := b.Approvals().ApprovalOf(b.committed[id], ana); got == nil || !got.NoApprover {
 		t.Fatalf("there is no warning: %+v", got)
 	}
 	b.change(admin, service, b.committed[service].Setting("owner", record.Ref(cleo)))
 	b.reroute()
 	b.waitsFor(id, cleo)
-	if b.ApprovalOf(b.committed[id], ana).NoApprover {
+	if b.Approvals().ApprovalOf(b.committed[id], ana).NoApprover {
 		t.Error("the warning stays")
 	}
 }

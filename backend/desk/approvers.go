@@ -12,7 +12,7 @@ import (
 )
 
 // approvers gives who decides on what a record asks for with its form, or on any record of its kind; nil: whoever may take the step.
-func (d *Desk) approvers(state *record.State) *approval.Policy {
+func (d Approvals) approvers(state *record.State) *approval.Policy {
 	if filled := d.FormOf(state); filled != nil {
 		policy := filled.Approvers(state.Shown(trait.FieldDescription).AsText())
 		if policy == nil && !neededApproval(state) {
@@ -40,7 +40,7 @@ func neededApproval(state *record.State) bool {
 }
 
 // needsNoApproval reports whether nobody is asked about a record as it stands.
-func (d *Desk) needsNoApproval(state *record.State) bool {
+func (d Approvals) needsNoApproval(state *record.State) bool {
 	policy := d.approvers(state)
 	return policy != nil && len(policy.Groups) == 0
 }
@@ -142,7 +142,7 @@ func (d *Decider) persons(r record.Reader, wanted map[string][]string, holds fun
 }
 
 // FormOf gives the form that a record was asked for with, filled in as it was; nil: none, or one that is gone.
-func (d *Desk) FormOf(state *record.State) *form.Filled {
+func (d Approvals) FormOf(state *record.State) *form.Filled {
 	key := state.Shown(trait.FieldForm).AsText()
 	rules := d.Rulebook()
 	if key == "" || rules.Form == nil {

@@ -47,7 +47,7 @@ func (d *Decider) approving(r record.Reader, e *record.Edit, state *record.State
 		}
 	}
 	if was == "" && now == machine.Initial() {
-		if to := askingState(machine); to != "" && !formless && d.desk.approvers(state) != nil {
+		if to := askingState(machine); to != "" && !formless && d.desk.Approvals().approvers(state) != nil {
 			return d.send(r, e, machine, state, field, to)
 		}
 	}
@@ -67,7 +67,7 @@ func (d *Decider) approving(r record.Reader, e *record.Edit, state *record.State
 		return awaited(state, nil)
 	}
 	result := approval.Tally(round, approval.VotesOn(state))
-	if result.Outcome != approval.Waiting && !d.desk.onHold(state) {
+	if result.Outcome != approval.Waiting && !d.desk.Approvals().onHold(state) {
 		if step := d.conclude(r, e, machine, state, now, &result); step != nil {
 			return append(step, awaited(state, nil)...)
 		}
@@ -106,10 +106,10 @@ func (d *Decider) ask(
 ) []record.Mutation {
 	yes, _, _ := machine.Decision(status)
 	round := d.roundAfter(r, e, state, former, yes)
-	if d.desk.needsNoApproval(state) {
+	if d.desk.Approvals().needsNoApproval(state) {
 		return append(wavedThrough(state, &round, yes), awaited(state, nil)...)
 	}
-	if former == nil && len(round.Groups) == 0 && d.desk.unfilledGroup(state, &round) == nil {
+	if former == nil && len(round.Groups) == 0 && d.desk.Approvals().unfilledGroup(state, &round) == nil {
 		return nil
 	}
 	result := approval.Tally(&round, nil)
@@ -132,7 +132,7 @@ func (d *Decider) roundAfter(r record.Reader, e *record.Edit, state *record.Stat
 	if filer := state.Created.Author; filer != round.Requester {
 		round.Filer = filer
 	}
-	if policy := d.desk.approvers(state); policy != nil {
+	if policy := d.desk.Approvals().approvers(state); policy != nil {
 		round.Groups = d.eligibleGroups(r, state, round, policy, yes)
 		if policy.Days > 0 {
 			round.Until = e.Time.Add(time.Duration(policy.Days) * 24 * time.Hour)
@@ -232,7 +232,7 @@ func (d *Decider) conclude(
 			Op: record.OpSet, Record: state.ID, Field: name, Value: record.Text(strings.Join(reasons, "; ")), Seen: state.SeenIn(name),
 		})
 	}
-	return append(derived, d.desk.PhaseMarks(r, e, state, &step)...)
+	return append(derived, d.desk.Transitions().PhaseMarks(r, e, state, &step)...)
 }
 
 // tookAlone notes the vote of somebody who decided by the step itself, as programs from before the votes do.
@@ -249,17 +249,17 @@ func (d *Decider) tookAlone(machine *workflow.Machine, e *record.Edit, state *re
 
 // Transition leaves a decision to those who are asked, as long as they have time: one person's step holds where their vote decides.
 func (d receiving) Transition(r record.Reader, s *record.State, e *record.Edit, m *record.Mutation) *record.Reason {
-	if d.desk.concluded(s, m) {
+	if d.desk.Approvals().concluded(s, m) {
 		return nil
 	}
 	if reason := d.Decider.Transition(r, s, e, m); reason != nil || e.Author == (record.ID{}) || e.Action == ActionImport {
 		return reason
 	}
-	return d.desk.undecided(s, m, e.Author, min(e.Time, d.at))
+	return d.desk.Approvals().undecided(s, m, e.Author, min(e.Time, d.at))
 }
 
 // undecided gives the reason why a step is not one person's to take at an instant.
-func (d *Desk) undecided(state *record.State, m *record.Mutation, person record.ID, at clock.Stamp) *record.Reason {
+func (d Approvals) undecided(state *record.State, m *record.Mutation, person record.ID, at clock.Stamp) *record.Reason {
 	machine, alive := d.MachineOf(state)
 	round := approval.RoundOn(state)
 	if alive && d.onHold(state) && !withdraws(machine, m.Value.AsText()) {
@@ -291,7 +291,7 @@ func (d *Desk) undecided(state *record.State, m *record.Mutation, person record.
 const OnHold fault.Code = "on_hold"
 
 // onHold reports whether a record rests in its state: nobody is asked about it, and it can only be withdrawn.
-func (d *Desk) onHold(state *record.State) bool {
+func (d Approvals) onHold(state *record.State) bool {
 	return state.Shown(d.RulesOf(state.Kind).Approval.HoldField).AsFlag()
 }
 
@@ -301,7 +301,7 @@ func withdraws(machine *workflow.Machine, to string) bool {
 }
 
 // HeldBack tells at once what the leader would say to a step that others are asked to decide; nil: it may be taken.
-func (d *Desk) HeldBack(state *record.State, person record.ID, mutations []record.Mutation, now time.Time) error {
+func (d Approvals) HeldBack(state *record.State, person record.ID, mutations []record.Mutation, now time.Time) error {
 	for i := range mutations {
 		if mutations[i].Op != record.OpTransition {
 			continue
@@ -316,10 +316,10 @@ func (d *Desk) HeldBack(state *record.State, person record.ID, mutations []recor
 // StepsAt gives the steps as they are at an instant for a person: what others are asked to decide is not theirs to take.
 func (d *Desk) StepsAt(state *record.State, field string, person record.ID, now time.Time) ([]Step, error) {
 	steps, err := d.Steps(state, field, person)
-	state = d.withForeseenRound(state)
+	state = d.Approvals().withForeseenRound(state)
 	for i := range steps {
 		m := record.Mutation{Op: record.OpTransition, Record: state.ID, Field: field, Value: record.Text(steps[i].To)}
-		if reason := d.undecided(state, &m, person, clock.At(now)); reason != nil && steps[i].Allowed {
+		if reason := d.Approvals().undecided(state, &m, person, clock.At(now)); reason != nil && steps[i].Allowed {
 			steps[i].Allowed, steps[i].Why = false, reason.Sentence
 		}
 	}

@@ -26,7 +26,7 @@ func approvers(t *testing.T, quorum approval.Quorum) *bench {
 	b := newBench(t)
 	for device, person := range map[string]record.ID{"c": cleo, "d": dora} {
 		facts := desk.DeviceFacts{Key: b.key(device), Name: device, Role: identity.RoleDesktop, Site: "LYO", Person: person}
-		if _, err := b.Admit(t.Context(), facts, device, false); err != nil {
+		if _, err := b.Cluster().Admit(t.Context(), facts, device, false); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -72,7 +72,7 @@ func (b *bench) on(device string) (back func()) {
 
 func (b *bench) vote(device string, person, id record.ID, yes bool, reason string) error {
 	defer b.on(device)()
-	_, err := b.Vote(b.t.Context(), desk.Actor{Person: person, Site: "LYO"}, id, desk.Ballot{Yes: yes, Reason: reason})
+	_, err := b.Approvals().Vote(b.t.Context(), desk.Actor{Person: person, Site: "LYO"}, id, desk.Ballot{Yes: yes, Reason: reason})
 	return err
 }
 
@@ -178,7 +178,7 @@ func TestADeputyDecidesInSomebodysPlace(t *testing.T) {
 	must(t, b.vote("a", ana, id, true, ""))
 	must(t, b.vote("d", dora, id, true, ""))
 	defer b.on("a")()
-	_, err := b.Vote(t.Context(), admin, id, desk.Ballot{Seat: cleo, Yes: true})
+	_, err := b.Approvals().Vote(t.Context(), admin, id, desk.Ballot{Seat: cleo, Yes: true})
 	must(t, err)
 	b.says(id, "approved", 0)
 }
@@ -198,7 +198,7 @@ func TestTheStepAloneDecidesWhereOneVoteDoes(t *testing.T) {
 	id = b.wanted()
 	b.force("a", ana, id, "edit", approve())
 	b.expect(record.Parked, string(desk.ApprovalOpen))
-	if err := b.HeldBack(b.committed[id], ana, []record.Mutation{approve()}, b.now); fault.CodeOf(err) != desk.ApprovalOpen {
+	if err := b.Approvals().HeldBack(b.committed[id], ana, []record.Mutation{approve()}, b.now); fault.CodeOf(err) != desk.ApprovalOpen {
 		t.Errorf("Ana hears of it later only: %v", err)
 	}
 	steps, err := b.StepsAt(b.committed[id], "status", ana, b.now)
@@ -237,7 +237,7 @@ func TestARefusalThatArrivesLastCountsByItsOwnTime(t *testing.T) {
 		asked, then := b.committed[id], b.now
 		must(t, b.vote("a", ana, id, true, ""))
 		must(t, b.vote("d", dora, id, true, ""))
-		_, err := b.Vote(t.Context(), admin, id, desk.Ballot{Seat: cleo, Yes: true})
+		_, err := b.Approvals().Vote(t.Context(), admin, id, desk.Ballot{Seat: cleo, Yes: true})
 		must(t, err)
 		b.says(id, "approved", 0)
 		if first {

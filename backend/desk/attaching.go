@@ -14,14 +14,14 @@ const actionAttach = "attach"
 
 // MayAttach refuses at once what Attach would refuse after all bytes of the file have come. The content need not be known yet.
 func (d *Desk) MayAttach(actor Actor, id record.ID, f attachment.File) error {
-	_, err := d.attaching(actor, id, f)
+	_, err := attaching(d, actor, id, f)
 	return err
 }
 
 // Attach hangs a file on a record in one edit that names its content, which this device must hold. f.ID is made by the caller, so that a retry attaches it
 // once.
 func (d *Desk) Attach(ctx context.Context, actor Actor, id record.ID, f attachment.File) (*record.State, error) {
-	intent, err := d.attaching(actor, id, f)
+	intent, err := attaching(d, actor, id, f)
 	if err != nil {
 		return nil, err
 	}
@@ -33,7 +33,7 @@ func (d *Desk) Attach(ctx context.Context, actor Actor, id record.ID, f attachme
 }
 
 // attaching gives the checked intent; nil when the file hangs there already.
-func (d *Desk) attaching(actor Actor, id record.ID, f attachment.File) (*Intent, error) {
+func attaching(d *Desk, actor Actor, id record.ID, f attachment.File) (*Intent, error) {
 	const op = "desk.Attach"
 	state, err := d.Find(op, id)
 	if err != nil {

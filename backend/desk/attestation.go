@@ -9,7 +9,7 @@ import (
 
 // altersAttestation refuses an edit that overwrites what another person has attested: a rating, a control test, an audit finding, a
 // risk decision or the proof of an access. An import may still complete the records that an import created.
-func (d *Desk) altersAttestation(r record.Reader, author record.ID, action string, mutations []record.Mutation) (*record.Reason, error) {
+func (d Permissions) altersAttestation(r record.Reader, author record.ID, action string, mutations []record.Mutation) (*record.Reason, error) {
 	shelf := d.ShelfOn(r)
 	for i := range mutations {
 		m := &mutations[i]

@@ -13,7 +13,7 @@ const ActionAutoClose = "auto_close"
 
 // AutoClose gives the system's edit that closes a ticket, when its life cycle says that it closes by itself by now. state is the committed one. The leader
 // proposes it, so that it happens once; a ticket that goes on meanwhile is left alone when it is decided.
-func (d *Desk) AutoClose(state *record.State, now time.Time) (draft record.Draft, due bool) {
+func (d Timers) AutoClose(state *record.State, now time.Time) (draft record.Draft, due bool) {
 	if at, closes := d.ClosesAt(state); !closes || at > clock.At(now) {
 		return record.Draft{}, false
 	}
@@ -27,7 +27,7 @@ func (d *Desk) AutoClose(state *record.State, now time.Time) (draft record.Draft
 
 // ClosesAt gives when a ticket closes by itself if it stays as it is, measured from when it was resolved; false: never. A major incident never does, nor one
 // whose status two people disagree on.
-func (d *Desk) ClosesAt(state *record.State) (at clock.Stamp, closes bool) {
+func (d Timers) ClosesAt(state *record.State) (at clock.Stamp, closes bool) {
 	status := state.Fields[trait.FieldStatus]
 	machine, ok := d.MachineOf(state)
 	if !ok || !d.Kinds().Has(state.Kind, trait.Staged) || state.Archived || d.IsWorkedOnElsewhere(d.Views(), state) || len(status.Values) != 1 ||

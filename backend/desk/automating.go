@@ -143,7 +143,7 @@ func (d *Desk) TitleLookup(r record.Reader) func(record.ID) string {
 
 // CarryOut gives the system's edit that does what the next rule has to do on a record, or that notes why it cannot; nil: nothing is owed. state is the committed
 // one. What further rules have to do builds on it, so it follows once this is agreed.
-func (d *Desk) CarryOut(r record.Reader, state *record.State) *record.Draft {
+func (d Automation) CarryOut(r record.Reader, state *record.State) *record.Draft {
 	owed := automation.Owed(state)
 	if len(owed) == 0 || state.Archived || sitemove.MovedTo(state) != "" {
 		return nil
@@ -166,7 +166,7 @@ func (d *Desk) CarryOut(r record.Reader, state *record.State) *record.Draft {
 }
 
 // doing gives what an action changes and says on a record; nothing where all is so already.
-func (d *Desk) doing(r record.Reader, state *record.State, rule *automation.Rule, run *automation.Run) ([]record.Mutation, error) {
+func (d Automation) doing(r record.Reader, state *record.State, rule *automation.Rule, run *automation.Run) ([]record.Mutation, error) {
 	kind, known := d.Kinds().Kind(state.Kind)
 	if !known {
 		return nil, fault.New(fault.NewerFormat, "desk.automate", "This record was made by a newer Holdfast.")
@@ -175,7 +175,7 @@ func (d *Desk) doing(r record.Reader, state *record.State, rule *automation.Rule
 	if err != nil {
 		return nil, err
 	}
-	mutations, err := d.effective(state, ActionAutomate, wishes)
+	mutations, err := effective(d.Desk, state, ActionAutomate, wishes)
 	if err != nil {
 		return nil, err
 	}
@@ -205,7 +205,7 @@ func saidBy(kind *record.Kind, do *automation.Action, words func(placeholder str
 }
 
 // wishes turns the words of an action into changes. label says why a priority is set by hand, and me is whom the word "me" means; zero: nobody.
-func (d *Desk) wishes(kind *record.Kind, label string, do *automation.Action, me record.ID) ([]record.Mutation, error) {
+func (d Automation) wishes(kind *record.Kind, label string, do *automation.Action, me record.ID) ([]record.Mutation, error) {
 	var mutations []record.Mutation
 	var with []record.Pair
 	for _, field := range kind.Fields {
@@ -239,7 +239,7 @@ func (d *Desk) wishes(kind *record.Kind, label string, do *automation.Action, me
 }
 
 // valueCalled reads a value as files write it. People, teams and other records go by what they are called.
-func (d *Desk) valueCalled(field record.Definition, file, word string) (record.Value, error) {
+func (d Automation) valueCalled(field record.Definition, file, word string) (record.Value, error) {
 	const op = "desk.automate"
 	if word == automation.Nothing {
 		return nil, nil
@@ -267,12 +267,12 @@ func (d *Desk) valueCalled(field record.Definition, file, word string) (record.V
 }
 
 // Words gives what a text can say of a record as people see it, by the placeholder.
-func (d *Desk) Words(state *record.State) func(placeholder string) string {
+func (d Automation) Words(state *record.State) func(placeholder string) string {
 	return d.wordsOf(d.Views(), state)
 }
 
 // wordsOf gives what a text can say of its record, by the placeholder.
-func (d *Desk) wordsOf(r record.Reader, state *record.State) func(placeholder string) string {
+func (d Automation) wordsOf(r record.Reader, state *record.State) func(placeholder string) string {
 	return func(placeholder string) string {
 		switch placeholder {
 		case "caller":

@@ -17,7 +17,7 @@ import (
 const EndsBeforeItBegins = "The end lies before the start. Correct one of the two."
 
 // complete fills what the intent leaves open: the id, and the initial state of a kind with a life cycle.
-func (d *Desk) complete(actor Actor, kind *record.Kind, c *Creation) error {
+func (d validator) complete(actor Actor, kind *record.Kind, c *Creation) error {
 	if c.ID == (record.ID{}) {
 		id, err := d.NewID()
 		if err != nil {
@@ -36,7 +36,7 @@ func (d *Desk) complete(actor Actor, kind *record.Kind, c *Creation) error {
 		delete(fields, trait.FieldAssignee) // it then shows among the unassigned records, where somebody sees it
 	}
 	if prepare := d.RulesOf(kind.Name).PrepareCreation; prepare != nil {
-		prepare(d, c)
+		prepare(d.Desk, c)
 	}
 	if c.Action != ActionImport && actor.Person != (record.ID{}) {
 		if end := fields[trait.FieldEnd]; len(end) > 0 && end.AsInstant() < fields[trait.FieldStart].AsInstant() {
@@ -51,13 +51,13 @@ func (d *Desk) complete(actor Actor, kind *record.Kind, c *Creation) error {
 	}
 	if kind.Has(trait.Prioritised) {
 		if c.Action != ActionImport { // a source's history is kept as it was
-			d.fill(fields)
+			d.derivation().fill(fields)
 		}
-		if err := d.derive(fields); err != nil {
+		if err := d.derivation().derive(fields); err != nil {
 			return err
 		}
 	}
-	for field, value := range d.impliedBy(kind.Name, Said{
+	for field, value := range d.derivation().impliedBy(kind.Name, Said{
 		Value: func(field string) record.Value { return fields[field] }, Elements: func(field string) []record.Value { return c.Elements[field] },
 		Of: saidOf(d.Views()), Space: record.SiteSpace(cmp.Or(c.Site, actor.Site)),
 	}) {
@@ -76,7 +76,7 @@ func (d *Desk) complete(actor Actor, kind *record.Kind, c *Creation) error {
 }
 
 // creationMutations orders the creation's parts as the kind orders its fields, so that equal intents give equal edits.
-func (d *Desk) creationMutations(kind *record.Kind, c Creation) ([]record.Mutation, error) {
+func (d validator) creationMutations(kind *record.Kind, c Creation) ([]record.Mutation, error) {
 	mutations := []record.Mutation{{Op: record.OpCreate, Record: c.ID, Kind: kind.Name}}
 	handled := 0
 	for _, field := range kind.Fields {
@@ -144,7 +144,7 @@ var opsOf = map[record.Rule][]record.Op{
 }
 
 // checkMutations refuses a change that could never apply: unknown fields, the wrong operation, values of the wrong type.
-func (d *Desk) checkMutations(state *record.State, mutations []record.Mutation) error {
+func (d validator) checkMutations(state *record.State, mutations []record.Mutation) error {
 	const op = "desk.Change"
 	if len(mutations) == 0 || len(mutations) > limit.MutationsMax {
 		return fault.Newf(fault.Invalid, op, "A change needs between 1 and %d steps.", limit.MutationsMax)
@@ -164,7 +164,7 @@ func (d *Desk) checkMutations(state *record.State, mutations []record.Mutation) 
 	return nil
 }
 
-func (d *Desk) checkMutation(kind *record.Kind, m *record.Mutation) error {
+func (d validator) checkMutation(kind *record.Kind, m *record.Mutation) error {
 	const op = "desk.Change"
 	if m.Op == record.OpArchive || m.Op == record.OpRestore || m.Op == record.OpSettle {
 		return nil
@@ -196,7 +196,7 @@ func (d *Desk) checkMutation(kind *record.Kind, m *record.Mutation) error {
 }
 
 // checkValue refuses a value of the wrong type. References are checked for form only: the record may be on its way.
-func (d *Desk) checkValue(field record.Definition, value record.Value) error {
+func (d validator) checkValue(field record.Definition, value record.Value) error {
 	if len(value) == 0 {
 		return nil
 	}

@@ -13,7 +13,7 @@ const NotAChoice fault.Code = "not_a_choice"
 
 // unchoosable gives the reason why an edit is not taken that puts into a field what is not among its choices. What the field holds already may stay: an older
 // configuration allowed it.
-func (d *Desk) unchoosable(r record.Reader, mutations []record.Mutation) (*record.Reason, error) {
+func (d validator) unchoosable(r record.Reader, mutations []record.Mutation) (*record.Reason, error) {
 	kinds := map[record.ID]string{}
 	for i := range mutations {
 		m := &mutations[i]
@@ -45,7 +45,7 @@ func (d *Desk) unchoosable(r record.Reader, mutations []record.Mutation) (*recor
 	return nil, nil
 }
 
-func (d *Desk) wrongChoice(kind *record.Kind, state *record.State, written record.Pair) *record.Reason {
+func (d validator) wrongChoice(kind *record.Kind, state *record.State, written record.Pair) *record.Reason {
 	field, known := kind.Field(written.Field)
 	choose := d.Rulebook().Choices
 	if !known || field.Type != record.TypeChoice || field.Rule == record.RuleState || field.Open || len(written.Value) == 0 || choose == nil {

@@ -246,7 +246,7 @@ func (d *Desk) Create(ctx context.Context, actor Actor, c Creation) (*record.Sta
 	if err != nil {
 		return nil, err
 	}
-	if err := d.checkAssignee(&record.State{ID: id}, draft.Mutations); err != nil && c.Action != ActionImport {
+	if err := d.Permissions().checkAssignee(&record.State{ID: id}, draft.Mutations); err != nil && c.Action != ActionImport {
 		return nil, err
 	}
 	tasks, err := d.PlannedTasks(actor, id, c)
@@ -270,10 +270,10 @@ func (d *Desk) DraftOf(actor Actor, c Creation) (record.Draft, record.ID, error)
 	if !known {
 		return record.Draft{}, record.ID{}, fault.Newf(fault.Invalid, op, "There is no kind of record called %q.", c.Kind)
 	}
-	if err := d.complete(actor, kind, &c); err != nil {
+	if err := d.validator().complete(actor, kind, &c); err != nil {
 		return record.Draft{}, record.ID{}, err
 	}
-	mutations, err := d.creationMutations(kind, c)
+	mutations, err := d.validator().creationMutations(kind, c)
 	if err != nil {
 		return record.Draft{}, record.ID{}, err
 	}
@@ -330,9 +330,9 @@ func (d *Desk) DraftsOf(actor Actor, intent Intent) ([]record.Draft, error) {
 // PrepareMutations makes the parts of a change fit a record: with the steps between, what follows from it, and bound to what it shows. Its error says what it lacks.
 func (d *Desk) PrepareMutations(state *record.State, author record.ID, action string, mutations []record.Mutation) ([]record.Mutation, error) {
 	if action == ActionUndo {
-		mutations = d.withReasons(state, mutations)
+		mutations = d.Transitions().withReasons(state, mutations)
 	} else {
-		mutations = d.onWay(state, d.withAnswer(state, author, mutations))
+		mutations = d.Transitions().onWay(state, d.Transitions().withAnswer(state, author, mutations))
 	}
 	if at := slices.IndexFunc(mutations, func(m record.Mutation) bool { return m.Op == record.OpTransition }); at >= 0 {
 		// Scripts leave it out, and without it a step is not seen until it is agreed.
@@ -341,27 +341,27 @@ func (d *Desk) PrepareMutations(state *record.State, author record.ID, action st
 	for i := range mutations {
 		mutations[i].Record = state.ID
 		state.Complete(&mutations[i])
-		if err := d.bind(state, &mutations[i]); err != nil {
+		if err := d.Approvals().bind(state, &mutations[i]); err != nil {
 			return nil, err
 		}
 	}
-	if err := d.checkMutations(state, mutations); err != nil {
+	if err := d.validator().checkMutations(state, mutations); err != nil {
 		return nil, err
 	}
-	if err := d.checkAssignee(state, mutations); err != nil && action != ActionUndo {
+	if err := d.Permissions().checkAssignee(state, mutations); err != nil && action != ActionUndo {
 		return nil, err
 	}
-	if err := d.leadsOn(state, mutations); err != nil && action != ActionUndo {
+	if err := d.Transitions().leadsOn(state, mutations); err != nil && action != ActionUndo {
 		return nil, err
 	}
-	if missing := d.MissingFor(state, mutations, action == ActionUndo); missing != "" {
+	if missing := d.Transitions().MissingFor(state, mutations, action == ActionUndo); missing != "" {
 		return nil, fault.New(workflow.FieldMissing, "desk.Change", missing)
 	}
-	mutations, err := d.withPriority(state, mutations)
+	mutations, err := d.derivation().withPriority(state, mutations)
 	if err != nil {
 		return nil, err
 	}
-	return d.withImplied(state, mutations), nil
+	return d.derivation().withImplied(state, mutations), nil
 }
 
 func (d *Desk) Find(op string, id record.ID) (*record.State, error) {

@@ -159,11 +159,11 @@ func newBench(t *testing.T) *bench {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, err = b.Found(t.Context(), desk.Founding{SiteName: "Lyon", SiteCode: "LYO", Person: ana, PersonName: "Ana", DeviceName: "laptop", Device: b.key("a")})
+	_, err = b.Cluster().Found(t.Context(), desk.Founding{SiteName: "Lyon", SiteCode: "LYO", Person: ana, PersonName: "Ana", DeviceName: "laptop", Device: b.key("a")})
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, err = b.Admit(t.Context(), desk.DeviceFacts{Key: b.key("b"), Name: "other laptop", Role: identity.RoleDesktop, Site: "LYO", Person: ben}, "Ben", false)
+	_, err = b.Cluster().Admit(t.Context(), desk.DeviceFacts{Key: b.key("b"), Name: "other laptop", Role: identity.RoleDesktop, Site: "LYO", Person: ben}, "Ben", false)
 	if err != nil {
 		t.Fatal(err)
 	}

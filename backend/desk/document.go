@@ -16,7 +16,7 @@ import (
 // Document gives what is searched of a record: its title, its numbers, and the text of every searchable field.
 func (d *Desk) Document(state *record.State) search.Document {
 	changed := state.LastChange(trait.SLALogFields...) // as lists show it: of what was imported, in the tool that it comes from
-	document := search.Document{ID: state.ID, Kind: state.Kind, Changed: changed.Time(), Done: d.isOver(state), Gone: state.Archived}
+	document := search.Document{ID: state.ID, Kind: state.Kind, Changed: changed.Time(), Done: isOver(d, state), Gone: state.Archived}
 	kind, known := d.Kinds().Kind(state.Kind)
 	if !known || kind.Has(trait.Clerical) {
 		return document
@@ -49,7 +49,7 @@ func (d *Desk) Document(state *record.State) search.Document {
 }
 
 // IsFinalPhase reports whether nobody has anything left to do with a record: it came to its end, or goes on as another one.
-func (d *Desk) isOver(state *record.State) bool {
+func isOver(d *Desk, state *record.State) bool {
 	phase := d.PhaseOf(state)
 	return IsFinalPhaseName(phase) || phase == PhaseMoved || phase == PhaseMerged
 }

@@ -8,7 +8,7 @@ import (
 )
 
 // withEmptied has a step empty the fields that end with it, unless the change says itself what they hold.
-func (d *Desk) withEmptied(state *record.State, mutations []record.Mutation) []record.Mutation {
+func (d Transitions) withEmptied(state *record.State, mutations []record.Mutation) []record.Mutation {
 	emptied := d.RulesOf(state.Kind).Cleared
 	if emptied == nil {
 		return mutations
@@ -29,7 +29,7 @@ func (d *Desk) withEmptied(state *record.State, mutations []record.Mutation) []r
 }
 
 // withRefilled has a step that is taken back bring back what it emptied.
-func (d *Desk) withRefilled(state *record.State, mutations []record.Mutation) []record.Mutation {
+func (d Transitions) withRefilled(state *record.State, mutations []record.Mutation) []record.Mutation {
 	emptied := d.RulesOf(state.Kind).Cleared
 	at := slices.IndexFunc(mutations, func(m record.Mutation) bool { return m.Op == record.OpTransition })
 	if emptied == nil || d.history == nil || at < 0 {

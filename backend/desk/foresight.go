@@ -11,8 +11,8 @@ import (
 // Refusal tells why the group would refuse what a device is about to write, as far as this replica can know: the leader's own rules say so, and nothing is
 // written. "" is no refusal. A new ticket with nothing but fields of its own takes the permission alone: files have a million of them.
 func (d *Desk) Refusal(device record.DeviceID, draft record.Draft, at clock.Stamp) (string, error) {
-	if here, err := d.store.View(draft.Mutations[0].Record); err == nil && here == nil && d.isPlain(draft.Mutations) {
-		reason, err := d.refusal(d.Views(), draft.Author, draft.Action, draft.Mutations[:1])
+	if here, err := d.store.View(draft.Mutations[0].Record); err == nil && here == nil && d.validator().isPlain(draft.Mutations) {
+		reason, err := d.Permissions().refusal(d.Views(), draft.Author, draft.Action, draft.Mutations[:1])
 		if reason == nil || err != nil {
 			return "", err
 		}
@@ -36,7 +36,7 @@ func (d *Desk) Refusal(device record.DeviceID, draft record.Draft, at clock.Stam
 }
 
 // isPlain reports whether mutations, at least one, make one ticket and nothing else, each of a field that takes it.
-func (d *Desk) isPlain(mutations []record.Mutation) bool {
+func (d validator) isPlain(mutations []record.Mutation) bool {
 	if mutations[0].Op != record.OpCreate || !d.RulesOf(mutations[0].Kind).IsTicket {
 		return false
 	}

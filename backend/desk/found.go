@@ -52,7 +52,7 @@ func (f *Founding) Check() error {
 }
 
 // Found writes the first edit of a new cluster: its site, its first person, the device, and the branch table. It gives that edit.
-func (d *Desk) Found(ctx context.Context, f Founding) (record.EditID, error) {
+func (d Cluster) Found(ctx context.Context, f Founding) (record.EditID, error) {
 	if err := f.Check(); err != nil {
 		return record.EditID{}, err
 	}
@@ -76,7 +76,7 @@ func (d *Desk) Found(ctx context.Context, f Founding) (record.EditID, error) {
 }
 
 // appendTogether makes one edit of the system that carries out all creations.
-func (d *Desk) appendTogether(ctx context.Context, action string, creations []Creation) (record.EditID, error) {
+func (d Cluster) appendTogether(ctx context.Context, action string, creations []Creation) (record.EditID, error) {
 	draft := record.Draft{Space: record.Organisation, Action: action}
 	for _, creation := range creations {
 		part, _, err := d.DraftOf(Actor{}, creation)
@@ -133,7 +133,7 @@ const ActionAdmit = "admit"
 // nothing yet, such as a colleague from an imported list, may then do what new ones may. With the same edit its invite is
 // used up: should another device have used it by the time that this is decided, the edit comes to nothing. It gives the edit; the device may work once that is
 // committed and the invite's record names it. Faults: fault.Conflict (the invite admitted another device).
-func (d *Desk) Admit(ctx context.Context, f DeviceFacts, personName string, first bool) (record.EditID, error) {
+func (d Cluster) Admit(ctx context.Context, f DeviceFacts, personName string, first bool) (record.EditID, error) {
 	var creations []Creation
 	person, err := d.store.View(f.Person)
 	if err != nil {
@@ -179,7 +179,7 @@ func (d *Desk) Admit(ctx context.Context, f DeviceFacts, personName string, firs
 }
 
 // letWork gives somebody who is known and has no role the one that new people begin with.
-func (d *Desk) letWork(ctx context.Context, person *record.State) error {
+func (d Cluster) letWork(ctx context.Context, person *record.State) error {
 	if person == nil || person.Kind != identity.Person || !identity.Works(person) || len(person.Fields[identity.FieldRoles].Elements) > 0 {
 		return nil
 	}
@@ -203,7 +203,7 @@ type Revocation struct {
 }
 
 // Revoke shuts a device out of the cluster, from when that is committed.
-func (d *Desk) Revoke(ctx context.Context, actor Actor, device record.DeviceID, r Revocation) error {
+func (d Cluster) Revoke(ctx context.Context, actor Actor, device record.DeviceID, r Revocation) error {
 	const op = "desk.Revoke"
 	switch {
 	case strings.TrimSpace(r.Why) == "":
@@ -216,7 +216,7 @@ func (d *Desk) Revoke(ctx context.Context, actor Actor, device record.DeviceID, 
 
 // LetIn takes back that a device was shut out, as when one that was mislaid is found again: from when that is committed, what waits on it is decided like
 // anybody's.
-func (d *Desk) LetIn(ctx context.Context, actor Actor, device record.DeviceID) error {
+func (d Cluster) LetIn(ctx context.Context, actor Actor, device record.DeviceID) error {
 	const op = "desk.LetIn"
 	state, err := d.Find(op, identity.DeviceRecord(device))
 	switch {
@@ -234,7 +234,7 @@ func (d *Desk) LetIn(ctx context.Context, actor Actor, device record.DeviceID) e
 	return d.setStanding(ctx, actor, device, "let_in", Revocation{})
 }
 
-func (d *Desk) setStanding(ctx context.Context, actor Actor, device record.DeviceID, action string, r Revocation) error {
+func (d Cluster) setStanding(ctx context.Context, actor Actor, device record.DeviceID, action string, r Revocation) error {
 	id := identity.DeviceRecord(device)
 	state, err := d.Find("desk."+action, id)
 	if err != nil {

@@ -18,7 +18,7 @@ func (d *Desk) GiveUp(ctx context.Context, actor Actor, edits []*record.Edit) er
 	const op = "desk.GiveUp"
 	var drafts []record.Draft
 	for _, edit := range edits {
-		about, err := d.gone(edit)
+		about, err := gone(d, edit)
 		if err != nil {
 			return err
 		}
@@ -42,7 +42,7 @@ func (d *Desk) GiveUp(ctx context.Context, actor Actor, edits []*record.Edit) er
 }
 
 // gone gives the record that an edit changes and that is not there.
-func (d *Desk) gone(edit *record.Edit) (record.ID, error) {
+func gone(d *Desk, edit *record.Edit) (record.ID, error) {
 	lacked, err := record.Lacks(d.store, edit)
 	if err != nil {
 		return record.ID{}, err

@@ -17,7 +17,7 @@ const reasonWanted = "The priority follows from impact and urgency. To set anoth
 
 // shortcoming gives the reason why an edit is not taken although the roles allow it: a new record lacks what its life cycle asks of it, a field does not take
 // the value, or a priority comes without a reason. Imports and the system are free of both: what another system let happen, happened.
-func (d *Desk) shortcoming(r record.Reader, author record.ID, action string, mutations []record.Mutation) (*record.Reason, error) {
+func (d validator) shortcoming(r record.Reader, author record.ID, action string, mutations []record.Mutation) (*record.Reason, error) {
 	if author == (record.ID{}) {
 		return nil, nil
 	}
@@ -84,7 +84,7 @@ func unfounded(given map[string]record.Value) bool {
 func HasText(reason record.Value) bool { return strings.TrimSpace(reason.AsText()) != "" }
 
 // incomplete names what a new record lacks.
-func (d *Desk) incomplete(kindName string, given map[string]record.Value) *record.Reason {
+func (d validator) incomplete(kindName string, given map[string]record.Value) *record.Reason {
 	kind, known := d.Kinds().Kind(kindName)
 	machine, alive := d.Machine(kindName)
 	if !known || !alive {
@@ -105,7 +105,7 @@ func notInitial(machine *workflow.Machine) *record.Reason {
 
 // lacking names, as people know them, the fields that a new record of the kind needs and that are not given: those of the kind, then those that the
 // configuration asks for in the first state.
-func (d *Desk) lacking(kind *record.Kind, given map[string]record.Value) []string {
+func (d validator) lacking(kind *record.Kind, given map[string]record.Value) []string {
 	var needed, lacking []string
 	if machine, ok := d.Machine(kind.Name); ok {
 		needed = machine.Missing("", machine.Initial(), func(field string) bool { return len(given[field]) > 0 || len(given[trait.StandIn(field)]) > 0 })

@@ -25,13 +25,13 @@ func (d *Decider) idle(r record.Reader, e *record.Edit, received clock.Stamp) (b
 		if state == nil {
 			return true, nil
 		}
-		at, closes := d.desk.ClosesAt(state)
+		at, closes := d.desk.Timers().ClosesAt(state)
 		return !closes || at > e.Time || state.Shown(trait.FieldStatus).AsText() != e.Mutations[0].From, nil
 	case ActionResume:
 		if state == nil {
 			return true, nil
 		}
-		at, resumes := d.desk.ResumesAt(state)
+		at, resumes := d.desk.Timers().ResumesAt(state)
 		return !resumes || at > e.Time || state.Shown(trait.FieldStatus).AsText() != e.Mutations[0].From, nil
 	case ActionOnDay:
 		return state == nil || d.notToday(state, e, received), nil

@@ -21,8 +21,8 @@ func ValuesAfter(state *record.State, with []record.Pair) func(field string) rec
 }
 
 // withImplied adds to a change the fields that follow from it by the rules of the record's area, so that people see them before the change is agreed.
-func (d *Desk) withImplied(state *record.State, mutations []record.Mutation) []record.Mutation {
-	mutations = d.withEmptied(state, mutations)
+func (d derivation) withImplied(state *record.State, mutations []record.Mutation) []record.Mutation {
+	mutations = d.Transitions().withEmptied(state, mutations)
 	if rules := d.RulesOf(state.Kind); rules.Derived == nil && rules.DerivedDates == nil && d.Rulebook().Follows[state.Kind] == nil {
 		return mutations
 	}
@@ -40,12 +40,12 @@ func (d *Decider) implied(r record.Reader, state *record.State, given map[string
 	var derived []record.Mutation
 	var with []record.Pair
 	if before, err := r.Committed(state.ID); err == nil && before != nil {
-		derived = d.desk.corrections(r, before, given, false)
+		derived = d.desk.derivation().corrections(r, before, given, false)
 	}
 	for _, m := range derived {
 		with = append(with, record.Pair{Field: m.Field, Value: m.Value})
 	}
-	return append(derived, d.desk.follows(r, state, ValuesAfter(state, with))...)
+	return append(derived, d.desk.derivation().follows(r, state, ValuesAfter(state, with))...)
 }
 
 // Said is what a record says, for the rules by which fields follow from others.
@@ -59,7 +59,7 @@ type Said struct {
 }
 
 // impliedBy gives the fields that follow from what a record of a kind says: by the rules of its area, and by those of the configuration.
-func (d *Desk) impliedBy(kind string, said Said) map[string]record.Value {
+func (d derivation) impliedBy(kind string, said Said) map[string]record.Value {
 	implied := map[string]record.Value{}
 	if rules := d.RulesOf(kind); rules.Derived != nil {
 		maps.Copy(implied, rules.Derived(said.Value))
@@ -105,7 +105,7 @@ func saidOf(r record.Reader) func(id record.ID, field string) record.Value {
 	}
 }
 
-func (d *Desk) follows(r record.Reader, state *record.State, value func(field string) record.Value) []record.Mutation {
+func (d derivation) follows(r record.Reader, state *record.State, value func(field string) record.Value) []record.Mutation {
 	implied := d.impliedBy(state.Kind, whatItSays(r, state, value))
 	var derived []record.Mutation
 	for _, field := range slices.Sorted(maps.Keys(implied)) {
@@ -117,9 +117,9 @@ func (d *Desk) follows(r record.Reader, state *record.State, value func(field st
 }
 
 // corrections returns the further fields that the rules of a record's kind set because of the fields in an edit.
-func (d *Desk) corrections(r record.Reader, before *record.State, given map[string]record.Value, tentative bool) []record.Mutation {
+func (d derivation) corrections(r record.Reader, before *record.State, given map[string]record.Value, tentative bool) []record.Mutation {
 	if correct := d.RulesOf(before.Kind).Corrections; correct != nil {
-		return correct(d, r, before, given, tentative)
+		return correct(d.Desk, r, before, given, tentative)
 	}
 	return nil
 }

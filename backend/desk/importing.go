@@ -35,13 +35,13 @@ func (d receiving) Consequences(r record.Reader, e *record.Edit, touched map[rec
 			derived = d.desk.applyEffects(AfterImport, effect, derived)
 			continue
 		}
-		derived = append(derived, d.desk.closedLongAgo(state, now)...)
+		derived = append(derived, d.desk.Timers().closedLongAgo(state, now)...)
 	}
 	return derived
 }
 
 // closedLongAgo closes a ticket that was resolved longer ago than its life cycle lets it wait, as of the instant at which the wait was over.
-func (d *Desk) closedLongAgo(state *record.State, now clock.Stamp) []record.Mutation {
+func (d Timers) closedLongAgo(state *record.State, now clock.Stamp) []record.Mutation {
 	closing, due := d.AutoClose(state, now.Time())
 	if !due {
 		return nil

@@ -77,7 +77,7 @@ func TestWhatWasResolvedLongAgoComesClosed(t *testing.T) {
 		if got := state.Shown(trait.FieldStatus).AsText(); got != c.status || len(state.Fields[trait.FieldStatus].Values) != 1 {
 			t.Errorf("resolved %v ago: it is %q, want %q alone", c.ago, got, c.status)
 		}
-		if _, due := b.AutoClose(state, b.now); due {
+		if _, due := b.Timers().AutoClose(state, b.now); due {
 			t.Errorf("resolved %v ago: an edit of the system is still owed", c.ago)
 		}
 		if c.status != "closed" {

@@ -24,7 +24,7 @@ func wasImported(state *record.State) bool {
 }
 
 // importRefusal holds an import's updates of existing records to the rules for blackouts, approvals and attestations.
-func (d *Desk) importRefusal(r record.Reader, author record.ID, mutations []record.Mutation) (*record.Reason, error) {
+func (d validator) importRefusal(r record.Reader, author record.ID, mutations []record.Mutation) (*record.Reason, error) {
 	if len(mutations) == 0 || mutations[0].Op == record.OpCreate {
 		return nil, nil
 	}
@@ -48,11 +48,11 @@ func (d *Desk) importRefusal(r record.Reader, author record.ID, mutations []reco
 	if reason, err := d.guard(ImportUpdate, GuardContext{Reader: r, Author: author, Action: ActionImport, Mutations: mutations}); reason != nil || err != nil {
 		return reason, err
 	}
-	return d.altersAttestation(r, author, "edit", values)
+	return d.Permissions().altersAttestation(r, author, "edit", values)
 }
 
 // skipsApproval reports whether a record that is not approved would reach an open state that only an approval leads to.
-func (d *Desk) skipsApproval(state *record.State, to string) bool {
+func (d validator) skipsApproval(state *record.State, to string) bool {
 	machine, alive := d.MachineOf(state)
 	if !alive || !d.Kinds().Has(state.Kind, trait.Approved) {
 		return false

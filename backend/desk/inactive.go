@@ -44,7 +44,7 @@ func inactiveAuthor(r record.Reader, author record.ID) *record.Reason {
 
 // endsLockout reports whether an edit only reactivates its author, an administrator, while no administrator is active. Earlier releases
 // allowed that state, and nobody else could end it.
-func (d *Desk) endsLockout(r record.Reader, author record.ID, mutations []record.Mutation) (bool, error) {
+func (d Permissions) endsLockout(r record.Reader, author record.ID, mutations []record.Mutation) (bool, error) {
 	if slices.ContainsFunc(mutations, func(m record.Mutation) bool { return m.Record != author || !reactivates(&m) }) {
 		return false, nil
 	}
@@ -61,12 +61,12 @@ func reactivates(m *record.Mutation) bool {
 }
 
 // administers reports whether roles make an administrator: somebody who can grant roles, and so restore every other right.
-func (d *Desk) administers(roles []string) bool {
+func (d Permissions) administers(roles []string) bool {
 	return d.Rulebook().Policy.May(roles, policy.RoleGrant).Allowed
 }
 
 // remainsAdministrator reports whether a person is an active administrator both before and after the mutations.
-func (d *Desk) remainsAdministrator(person *record.State, mutations []record.Mutation) bool {
+func (d Permissions) remainsAdministrator(person *record.State, mutations []record.Mutation) bool {
 	held := person.Texts(identity.FieldRoles)
 	if !identity.Works(person) || !d.administers(held) {
 		return false
@@ -89,7 +89,7 @@ func (d *Desk) remainsAdministrator(person *record.State, mutations []record.Mut
 }
 
 // hasOtherAdministrator reads every person, because the index of roles may lag behind a role that was just granted.
-func (d *Desk) hasOtherAdministrator(r record.Reader, except record.ID, mutations []record.Mutation) (bool, error) {
+func (d Permissions) hasOtherAdministrator(r record.Reader, except record.ID, mutations []record.Mutation) (bool, error) {
 	for _, id := range d.Having(identity.Person, nil) {
 		person, err := r.Committed(id)
 		if err != nil {
@@ -103,7 +103,7 @@ func (d *Desk) hasOtherAdministrator(r record.Reader, except record.ID, mutation
 }
 
 // IsLastAdministrator reports whether a person is the only active administrator, and so cannot be deactivated.
-func (d *Desk) IsLastAdministrator(id record.ID) (bool, error) {
+func (d Permissions) IsLastAdministrator(id record.ID) (bool, error) {
 	person, err := d.store.View(id)
 	if err != nil || person == nil || !d.remainsAdministrator(person, nil) {
 		return false, err
@@ -113,7 +113,7 @@ func (d *Desk) IsLastAdministrator(id record.ID) (bool, error) {
 }
 
 // removesLastAdministrator refuses to deactivate, archive or demote the last active administrator. It also binds imports and the system.
-func (d *Desk) removesLastAdministrator(r record.Reader, mutations []record.Mutation) (*record.Reason, error) {
+func (d Permissions) removesLastAdministrator(r record.Reader, mutations []record.Mutation) (*record.Reason, error) {
 	for i := range mutations {
 		m := &mutations[i]
 		if m.Op != record.OpArchive && m.Field != identity.FieldRoles && !setsField(m, identity.FieldActive) {
@@ -143,7 +143,7 @@ func setsField(m *record.Mutation, field string) bool {
 }
 
 // checkAssignee refuses to assign a record to an inactive person, in whose queue nobody would see it. An existing assignment may stay.
-func (d *Desk) checkAssignee(state *record.State, mutations []record.Mutation) error {
+func (d Permissions) checkAssignee(state *record.State, mutations []record.Mutation) error {
 	assignee := ValuesSetBy(mutations)[state.ID][trait.FieldAssignee].AsRef()
 	if assignee == (record.ID{}) || assignee == state.Ref(trait.FieldAssignee) || !d.IsInactive(assignee) {
 		return nil

@@ -49,7 +49,7 @@ func wentInto(state *record.State, name string) []record.EditID {
 
 // Sight gives what a page that shows a record hands back with a step, so that a decision is bound to what was shown, not to what came in meanwhile. Nil where
 // nothing is judged.
-func (d *Desk) Sight(state *record.State) record.Value {
+func (d Approvals) Sight(state *record.State) record.Value {
 	kind, known := d.Kinds().Kind(state.Kind)
 	if !known {
 		return nil
@@ -59,7 +59,7 @@ func (d *Desk) Sight(state *record.State) record.Value {
 
 // bind ties a step that judges what a record says to what its author saw: what the page says that it showed, or else what stands here now. A decision on
 // something that has changed since is asked for again.
-func (d *Desk) bind(state *record.State, m *record.Mutation) error {
+func (d Approvals) bind(state *record.State, m *record.Mutation) error {
 	if m.Op != record.OpTransition {
 		return nil
 	}
@@ -128,7 +128,7 @@ func (d *Decider) askedAgain(r record.Reader, e *record.Edit, state *record.Stat
 	status := lifeCycleField(kind)
 	decided := before.Fields[status]
 	from, judged := machine.JudgedFrom(before.Shown(status).AsText())
-	if !judged || len(decided.Values) == 0 || decided.Values[0].Author == e.Author && d.desk.decidedWithoutRound(before) ||
+	if !judged || len(decided.Values) == 0 || decided.Values[0].Author == e.Author && d.desk.Approvals().decidedWithoutRound(before) ||
 		!state.Shown(status).Equal(before.Shown(status)) {
 		return nil
 	}
@@ -137,7 +137,7 @@ func (d *Decider) askedAgain(r record.Reader, e *record.Edit, state *record.Stat
 	}
 	sameOrder := len(state.Shown(trait.FieldForm)) > 0 && !differs(before, state, trait.FieldForm) &&
 		!differs(before, state, trait.FieldAnswers)
-	if sameOrder && d.desk.needsNoApproval(before) && d.desk.needsNoApproval(state) {
+	if sameOrder && d.desk.Approvals().needsNoApproval(before) && d.desk.Approvals().needsNoApproval(state) {
 		return nil // a new round would ask nobody and only repeat the tasks
 	}
 	return []record.Mutation{{
@@ -146,7 +146,7 @@ func (d *Decider) askedAgain(r record.Reader, e *record.Edit, state *record.Stat
 }
 
 // decidedWithoutRound reports whether a record's decision rests on the step alone, because it has no round or never had an approver.
-func (d *Desk) decidedWithoutRound(state *record.State) bool {
+func (d Approvals) decidedWithoutRound(state *record.State) bool {
 	round := approval.RoundOn(state)
 	return round == nil || !neededApproval(state) && d.unfilledGroup(state, round) != nil
 }
@@ -158,7 +158,7 @@ func differs(before, after *record.State, field string) bool {
 }
 
 // Judged reports whether records of a kind have fields that decisions are bound to.
-func (d *Desk) Judged(kindName string) bool {
+func (d Approvals) Judged(kindName string) bool {
 	kind, known := d.Kinds().Kind(kindName)
 	return known && slices.ContainsFunc(kind.Fields, func(f record.Definition) bool { return f.Judged })
 }
@@ -172,7 +172,7 @@ type Difference struct {
 
 // Differences gives what a decision did not see, from the history of its record: where the edit is given, after what its author saw; otherwise after the last
 // decision that was applied. It gives nothing where nobody has decided.
-func (d *Desk) Differences(kindName string, changes []record.Change, decision *record.Edit) []Difference {
+func (d Approvals) Differences(kindName string, changes []record.Change, decision *record.Edit) []Difference {
 	kind, known := d.Kinds().Kind(kindName)
 	machine, alive := d.Machine(kindName)
 	if !known || !alive {

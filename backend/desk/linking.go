@@ -51,10 +51,10 @@ func (d *Desk) Links(state *record.State) ([]Linked, error) {
 // Meanings lists what another record can be to one, in display order: what any records can be to each other, and for assets and services how they hang together,
 // as far as an asset's class allows it.
 func (d *Desk) Meanings(state *record.State) []link.Meaning {
-	return slices.DeleteFunc(link.Meanings(), func(m link.Meaning) bool { return !d.allows(state, m) })
+	return slices.DeleteFunc(link.Meanings(), func(m link.Meaning) bool { return !allows(d, state, m) })
 }
 
-func (d *Desk) allows(state *record.State, meaning link.Meaning) bool {
+func allows(d *Desk, state *record.State, meaning link.Meaning) bool {
 	if !meaning.Relation {
 		return true
 	}
@@ -89,7 +89,7 @@ func (d *Desk) Link(ctx context.Context, actor Actor, id record.ID, as string, t
 		return nil, fault.New(fault.Invalid, op, "Records of this kind are not linked.")
 	}
 	inverse, _ := link.Of(meaning.Inverse)
-	if !d.allows(state, meaning) || !d.allows(other, inverse) {
+	if !allows(d, state, meaning) || !allows(d, other, inverse) {
 		return nil, fault.Newf(fault.Invalid, op, "These two do not hang together like this: \"%s\". Choose another meaning, or allow it in the asset's class.", meaning.Label)
 	}
 	links, err := d.Links(state)
@@ -101,7 +101,7 @@ func (d *Desk) Link(ctx context.Context, actor Actor, id record.ID, as string, t
 			return state, nil
 		}
 	}
-	if d.isHeldByTarget(state, other) {
+	if isHeldByTarget(d, state, other) {
 		if _, err := d.Link(ctx, actor, to, meaning.Inverse, id); err != nil {
 			return nil, err
 		}
@@ -131,7 +131,7 @@ func (d *Desk) Unlink(ctx context.Context, actor Actor, id record.ID, as string,
 		if holder == nil || !holds(holder, side.link) {
 			continue
 		}
-		if err := d.noteUnlinking(ctx, actor, holder, side.link); err != nil {
+		if err := noteUnlinking(ctx, d, actor, holder, side.link); err != nil {
 			return nil, err
 		}
 		if _, err := d.Change(ctx, actor, Intent{Record: side.holder, Action: "unlink", Mutations: []record.Mutation{{
@@ -153,16 +153,16 @@ func holds(state *record.State, wanted record.Link) bool {
 }
 
 // isHeldByTarget reports whether a link between two records is stored on the second one, whichever side asks for it.
-func (d *Desk) isHeldByTarget(from, to *record.State) bool {
+func isHeldByTarget(d *Desk, from, to *record.State) bool {
 	return from != nil && to != nil && slices.ContainsFunc(d.hooks.linkHolders, func(holds func(from, to *record.State) bool) bool {
 		return holds(from, to)
 	})
 }
 
 // noteUnlinking dates the removal of a link that a service holds to a contract or licence, as older releases stored them.
-func (d *Desk) noteUnlinking(ctx context.Context, actor Actor, service *record.State, held record.Link) error {
+func noteUnlinking(ctx context.Context, d *Desk, actor Actor, service *record.State, held record.Link) error {
 	paying, err := d.Store().View(held.To)
-	if err != nil || !d.isHeldByTarget(service, paying) {
+	if err != nil || !isHeldByTarget(d, service, paying) {
 		return err
 	}
 	meaning, _ := link.Of(held.As)

@@ -9,7 +9,7 @@ import (
 )
 
 // MacroChanges gives what a macro changes and says on a record, for whoever uses it. words gives what its texts can say of the record.
-func (d *Desk) MacroChanges(
+func (d Automation) MacroChanges(
 	actor Actor, state *record.State, macro *automation.Macro, words func(placeholder string) string,
 ) ([]record.Mutation, error) {
 	const op = "desk.MacroChanges"

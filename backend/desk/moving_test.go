@@ -32,7 +32,7 @@ func twoSites(t *testing.T) *bench {
 	}}); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := b.Admit(t.Context(), desk.DeviceFacts{Key: b.key("c"), Name: "third laptop", Role: identity.RoleDesktop, Site: "LYO", Person: cem}, "Cem", false); err != nil {
+	if _, err := b.Cluster().Admit(t.Context(), desk.DeviceFacts{Key: b.key("c"), Name: "third laptop", Role: identity.RoleDesktop, Site: "LYO", Person: cem}, "Cem", false); err != nil {
 		t.Fatal(err)
 	}
 	b.force("a", ana, identity.DeviceRecord(b.deviceID("c")), "edit", record.Mutation{Op: record.OpAdd, Field: identity.FieldSites, Value: record.Text("BER")})

@@ -13,7 +13,7 @@ import (
 )
 
 // objection tells what other records have to say to a step: the fields that it lacks because of them, and why it cannot be taken; "": it can.
-func (d *Desk) objection(state *record.State, to string, value func(field string) record.Value) (lacking []record.Definition, why string) {
+func (d Transitions) objection(state *record.State, to string, value func(field string) record.Value) (lacking []record.Definition, why string) {
 	if why := d.unfinished(state, to); why != "" {
 		return nil, why
 	}
@@ -21,7 +21,7 @@ func (d *Desk) objection(state *record.State, to string, value func(field string
 	if object == nil {
 		return nil, ""
 	}
-	names, why := object(d, state, to, value)
+	names, why := object(d.Desk, state, to, value)
 	kind, known := d.Kinds().Kind(state.Kind)
 	if !known {
 		return nil, why
@@ -38,7 +38,7 @@ func (d *Desk) objection(state *record.State, to string, value func(field string
 const tasksNamed = 3
 
 // unfinished names the tasks that have to be done before a record comes to a state; "": there are none.
-func (d *Desk) unfinished(state *record.State, to string) string {
+func (d Transitions) unfinished(state *record.State, to string) string {
 	machine, alive := d.Machine(state.Kind)
 	if !alive {
 		return ""
@@ -71,7 +71,7 @@ func (d *Desk) unfinished(state *record.State, to string) string {
 }
 
 // objected adds to a step what other records have to say to it.
-func (d *Desk) objected(state *record.State, step *Step) {
+func (d Transitions) objected(state *record.State, step *Step) {
 	if form := d.RulesOf(state.Kind).TransitionForm; form != nil {
 		required, offered := form(step.To, state)
 		step.Required, step.Offered = append(step.Required, required...), append(step.Offered, offered...)

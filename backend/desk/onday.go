@@ -19,7 +19,7 @@ const (
 )
 
 // GoesByDays reports whether records of a kind change by themselves once some day has come.
-func (d *Desk) GoesByDays(kind string) bool {
+func (d Timers) GoesByDays(kind string) bool {
 	timer := d.RulesOf(kind).Timer
 	machine, alive := d.Machine(kind)
 	return timer != nil && len(timer.States) == 0 || alive && slices.ContainsFunc(machine.States(), func(s workflow.State) bool {
@@ -30,7 +30,7 @@ func (d *Desk) GoesByDays(kind string) bool {
 func ofDay(step workflow.Transition) bool { return step.TakenOn != "" || step.TakenAfter != "" }
 
 // OnDay gives the system's edit that takes the step whose day has come; next is when the next one is due if nothing changes, zero: never.
-func (d *Desk) OnDay(state *record.State, now time.Time) (draft record.Draft, due bool, next clock.Stamp) {
+func (d Timers) OnDay(state *record.State, now time.Time) (draft record.Draft, due bool, next clock.Stamp) {
 	machine, alive := d.Machine(state.Kind)
 	status := state.Fields[trait.FieldStatus]
 	if !alive || state.Archived || len(status.Values) != 1 || !d.Kinds().Has(state.Kind, trait.Staged) {
@@ -54,7 +54,7 @@ func (d *Desk) OnDay(state *record.State, now time.Time) (draft record.Draft, du
 }
 
 // dayOf gives when a step is due by itself; zero: never.
-func (d *Desk) dayOf(state *record.State, step workflow.Transition) time.Time {
+func (d Timers) dayOf(state *record.State, step workflow.Transition) time.Time {
 	field, later := step.TakenOn, 0
 	if field == "" {
 		field, later = step.TakenAfter, 1
@@ -76,7 +76,7 @@ func StampOf(at time.Time) clock.Stamp {
 
 // notToday reports whether a step that was proposed for its day is not due any more, because it was taken or the day was changed.
 func (d *Decider) notToday(state *record.State, e *record.Edit, received clock.Stamp) bool {
-	owed, due, _ := d.desk.OnDay(state, min(e.Time, received).Time())
+	owed, due, _ := d.desk.Timers().OnDay(state, min(e.Time, received).Time())
 	return !due || !owed.Mutations[0].Value.Equal(e.Mutations[0].Value)
 }
 

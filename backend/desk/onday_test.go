@@ -41,7 +41,7 @@ func (b *bench) passes(id record.ID, until time.Time) (edits int) {
 	b.t.Helper()
 	for ; !b.now.After(until); b.now = b.now.Add(24 * time.Hour) {
 		for {
-			draft, due, _ := b.Timed(b, b.committed[id], b.now)
+			draft, due, _ := b.Timers().Timed(b, b.committed[id], b.now)
 			if !due {
 				break
 			}

@@ -23,7 +23,7 @@ const (
 )
 
 // permissionsFor names the permissions that an edit needs: each mutation asks for one.
-func (d *Desk) permissionsFor(r record.Reader, action string, mutations []record.Mutation) ([]string, error) {
+func (d Permissions) permissionsFor(r record.Reader, action string, mutations []record.Mutation) ([]string, error) {
 	created := map[record.ID]string{}
 	needed := map[string]bool{}
 	var ordered []string
@@ -41,7 +41,7 @@ func (d *Desk) permissionsFor(r record.Reader, action string, mutations []record
 				kind = state.Kind
 			}
 		}
-		if m.Field == record.FieldFormerNumbers && m.Op == record.OpAdd || notesCopy(kind, m) || (votes(m) || d.selfReportRefusal(m) != "") && action != ActionImport || hasSeen(m) {
+		if m.Field == record.FieldFormerNumbers && m.Op == record.OpAdd || notesCopy(kind, m) || (votes(m) || d.Approvals().selfReportRefusal(m) != "") && action != ActionImport || hasSeen(m) {
 			continue // whoever saw it may say so
 		}
 		if isUnrestricted := d.RulesOf(kind).IsUnrestricted; isUnrestricted != nil && isUnrestricted(m) {
@@ -63,7 +63,7 @@ func notesCopy(kind string, m *record.Mutation) bool {
 }
 
 // permissionsOf gives what one mutation needs: the permission of its own field, and those of fields set along with it that ask for more than editing.
-func (d *Desk) permissionsOf(kind, action string, m *record.Mutation, creating bool) []string {
+func (d Permissions) permissionsOf(kind, action string, m *record.Mutation, creating bool) []string {
 	needed := []string{d.permissionFor(kind, action, m, creating)}
 	if d.RulesOf(kind).IsTicket && sitemove.IsMoving(m.Field) && action != ActionImport {
 		needed = append(needed, policy.TicketCreate) // it becomes a new one elsewhere
@@ -78,7 +78,7 @@ func (d *Desk) permissionsOf(kind, action string, m *record.Mutation, creating b
 	return needed
 }
 
-func (d *Desk) permissionFor(kind, action string, m *record.Mutation, creating bool) string {
+func (d Permissions) permissionFor(kind, action string, m *record.Mutation, creating bool) string {
 	if m.Op.Redacts() {
 		return policy.RecordRedact
 	}
@@ -125,7 +125,7 @@ func (d *Desk) permissionFor(kind, action string, m *record.Mutation, creating b
 }
 
 // verbOf tells what a mutation does to a record, in the words of the actions that roles grant.
-func (d *Desk) verbOf(kind *record.Kind, m *record.Mutation, creating bool) string {
+func (d Permissions) verbOf(kind *record.Kind, m *record.Mutation, creating bool) string {
 	switch {
 	case kind.Has(trait.Prioritised) && m.Field == trait.FieldPriorityReason:
 		return policy.Override
@@ -141,7 +141,7 @@ func (d *Desk) verbOf(kind *record.Kind, m *record.Mutation, creating bool) stri
 
 // importable tells what who may import tickets may bring along: what tickets are made of, and people and teams that are new, but no roles. All
 // else an import needs the permission for as any change does.
-func (d *Desk) importable(kind string, m *record.Mutation, creating bool) bool {
+func (d Permissions) importable(kind string, m *record.Mutation, creating bool) bool {
 	if d.RulesOf(kind).ImportedWithTickets {
 		return true
 	}
@@ -194,7 +194,7 @@ func (v views) Committed(id record.ID) (*record.State, error) { return v.store.V
 
 // PermitLocally refuses at once what the leader would refuse later, as far as this device can know.
 func (d *Desk) PermitLocally(op string, draft record.Draft) error {
-	reason, err := d.refusal(d.Views(), draft.Author, draft.Action, draft.Mutations)
+	reason, err := d.Permissions().refusal(d.Views(), draft.Author, draft.Action, draft.Mutations)
 	if err != nil {
 		return err
 	}
@@ -213,7 +213,7 @@ func (d *Desk) PermitLocally(op string, draft record.Draft) error {
 	}
 	local := GuardContext{Reader: d.Views(), Author: draft.Author, Action: draft.Action, Mutations: draft.Mutations}
 	if reason, err = d.guard(AuthorsDevice, local); err == nil && reason == nil {
-		reason, err = d.shortcoming(d.Views(), draft.Author, draft.Action, draft.Mutations)
+		reason, err = d.validator().shortcoming(d.Views(), draft.Author, draft.Action, draft.Mutations)
 	}
 	if err != nil || reason == nil {
 		return err
@@ -222,7 +222,7 @@ func (d *Desk) PermitLocally(op string, draft record.Draft) error {
 }
 
 // refusal gives the reason why a person may not do something, or nil when they may. The zero person is the system.
-func (d *Desk) refusal(r record.Reader, author record.ID, action string, mutations []record.Mutation) (*record.Reason, error) {
+func (d Permissions) refusal(r record.Reader, author record.ID, action string, mutations []record.Mutation) (*record.Reason, error) {
 	if author == (record.ID{}) {
 		return d.removesLastAdministrator(r, mutations)
 	}
@@ -261,12 +261,12 @@ func (d *Desk) refusal(r record.Reader, author record.ID, action string, mutatio
 		if !reassigns(action, &mutations[i]) {
 			continue
 		}
-		if reason, err := d.invalidReassignment(r, &mutations[i]); reason != nil || err != nil {
+		if reason, err := d.Approvals().invalidReassignment(r, &mutations[i]); reason != nil || err != nil {
 			return reason, err
 		}
 	}
 	if action != ActionImport {
-		return d.improper(r, author, mutations)
+		return d.Approvals().improper(r, author, mutations)
 	}
 	return nil, nil
 }
@@ -299,7 +299,7 @@ func lower(label string) string { return strings.ToLower(label) }
 type Rights struct{ Create, Edit bool }
 
 // RightsIn gives a person's rights in a kind.
-func (d *Desk) RightsIn(person record.ID, kind string) (Rights, error) {
+func (d Permissions) RightsIn(person record.ID, kind string) (Rights, error) {
 	plain := &record.Mutation{Op: record.OpSet}
 	create, edit := d.permissionFor(kind, "", plain, true), d.permissionFor(kind, "", plain, false)
 	may, err := d.May(person, []string{create, edit})

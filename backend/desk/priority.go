@@ -10,7 +10,7 @@ import (
 )
 
 // derive gives a new ticket the priority that impact and urgency stand for. One that comes with a reason stays.
-func (d *Desk) derive(fields map[string]record.Value) error {
+func (d derivation) derive(fields map[string]record.Value) error {
 	if len(fields[trait.FieldPriority]) > 0 {
 		if HasText(fields[trait.FieldPriorityReason]) {
 			return nil
@@ -39,7 +39,7 @@ func (d *Desk) Usual(field string) string {
 }
 
 // fill gives a new ticket the usual impact and urgency where they are left open.
-func (d *Desk) fill(fields map[string]record.Value) {
+func (d derivation) fill(fields map[string]record.Value) {
 	for _, field := range PriorityInputs {
 		if len(fields[field]) == 0 {
 			fields[field] = record.Text(d.Usual(field))
@@ -47,13 +47,13 @@ func (d *Desk) fill(fields map[string]record.Value) {
 	}
 }
 
-func (d *Desk) matrix(impact, urgency record.Value) (key string, known bool) {
+func (d derivation) matrix(impact, urgency record.Value) (key string, known bool) {
 	return d.Rulebook().Priorities.Priority(impact.AsText(), urgency.AsText())
 }
 
 // withPriority adds to a change of a ticket's impact, urgency or reason the priority that follows, so that people see it before it is agreed. A
 // priority of the intent's own needs a reason beside it.
-func (d *Desk) withPriority(state *record.State, mutations []record.Mutation) ([]record.Mutation, error) {
+func (d derivation) withPriority(state *record.State, mutations []record.Mutation) ([]record.Mutation, error) {
 	if !d.Kinds().Has(state.Kind, trait.Prioritised) {
 		return mutations, nil
 	}
@@ -103,7 +103,7 @@ func (d *Decider) filled(e *record.Edit, state *record.State, first *record.Muta
 	for _, field := range PriorityInputs {
 		fields[field] = state.Shown(field)
 	}
-	d.desk.fill(fields)
+	d.desk.derivation().fill(fields)
 	var derived []record.Mutation
 	for _, field := range PriorityInputs {
 		if len(state.Shown(field)) == 0 {
@@ -113,7 +113,7 @@ func (d *Decider) filled(e *record.Edit, state *record.State, first *record.Muta
 	if len(derived) == 0 || HasText(state.Shown(trait.FieldPriorityReason)) && len(state.Shown(trait.FieldPriority)) > 0 {
 		return derived
 	}
-	key, _ := d.desk.matrix(fields[trait.FieldImpact], fields[trait.FieldUrgency])
+	key, _ := d.desk.derivation().matrix(fields[trait.FieldImpact], fields[trait.FieldUrgency])
 	return append(derived, set(trait.FieldPriority, record.Text(key)))
 }
 
@@ -153,7 +153,7 @@ func (d *Decider) priority(r record.Reader, e *record.Edit, state *record.State,
 	if err != nil || before != nil && settlesPriority(before, given) {
 		return nil
 	}
-	want, ok := d.desk.matrix(state.Shown(trait.FieldImpact), state.Shown(trait.FieldUrgency))
+	want, ok := d.desk.derivation().matrix(state.Shown(trait.FieldImpact), state.Shown(trait.FieldUrgency))
 	if !ok || HasText(state.Shown(trait.FieldPriorityReason)) {
 		want = ""
 		if before != nil {

@@ -66,7 +66,7 @@ func EachVolume(r record.Reader, do func(*record.State) error) error {
 }
 
 // volume gives the volume that the next publication goes to, as this device sees them, and whether it has to be made.
-func (d *Desk) volume() (id record.ID, made bool, err error) {
+func (d Cluster) volume() (id record.ID, made bool, err error) {
 	for number := 0; ; number++ {
 		id = VolumeID(number)
 		state, err := d.store.View(id)
@@ -81,7 +81,7 @@ func (d *Desk) volume() (id record.ID, made bool, err error) {
 
 // Publish makes the edit that moves the published branch from one commit ("" before the first publication) to another, which only the cluster's leader can let
 // happen. pack holds the git objects that others lack.
-func (d *Desk) Publish(ctx context.Context, actor Actor, from, to string, pack []byte) (record.EditID, error) {
+func (d Cluster) Publish(ctx context.Context, actor Actor, from, to string, pack []byte) (record.EditID, error) {
 	const op = "desk.Publish"
 	if len(pack) > limit.EditBytesMax/2 {
 		return record.EditID{}, fault.Newf(

@@ -23,7 +23,7 @@ func (r *Rulebook) WaitsForQuiet() bool {
 
 // Quiet gives the system's edit that notes the rules whose time has come on a record that no person has touched since, each once until somebody does; nil: there
 // are none. next is when that of the next one comes; zero: none does.
-func (d *Desk) Quiet(r record.Reader, state *record.State, now time.Time) (draft *record.Draft, next clock.Stamp) {
+func (d Automation) Quiet(r record.Reader, state *record.State, now time.Time) (draft *record.Draft, next clock.Stamp) {
 	kind, defined := d.Kinds().Kind(state.Kind)
 	if !defined || !kind.Has(trait.Staged) || state.Archived || sitemove.MovedTo(state) != "" || d.PhaseOf(state) == string(workflow.Closed) {
 		return nil, 0
@@ -90,6 +90,6 @@ func touchedLast(state *record.State) record.Origin {
 
 // stirred reports whether an edit would note that a record was quiet although it is noted already, or somebody has touched it since.
 func (d *Decider) stirred(r record.Reader, state *record.State, e *record.Edit, received clock.Stamp) bool {
-	owed, _ := d.desk.Quiet(r, state, min(e.Time, received).Time())
+	owed, _ := d.desk.Automation().Quiet(r, state, min(e.Time, received).Time())
 	return owed == nil || !slices.EqualFunc(owed.Mutations, e.Mutations, func(a, b record.Mutation) bool { return a.Item == b.Item })
 }

@@ -16,7 +16,7 @@ const ActionRecover = "recover"
 
 // KeepAuthority keeps the cluster's authority, encrypted to a recovery key, where every device of the cluster finds it. It takes the place of the one before.
 // recipient is what backups are encrypted to. It gives the edit.
-func (d *Desk) KeepAuthority(ctx context.Context, actor Actor, sealed, recipient []byte) (record.EditID, error) {
+func (d Cluster) KeepAuthority(ctx context.Context, actor Actor, sealed, recipient []byte) (record.EditID, error) {
 	const op = "desk.KeepAuthority"
 	state, err := d.store.View(clusterrecovery.ClusterID)
 	if err != nil {
@@ -52,7 +52,7 @@ const ActionBackup = "back_up"
 
 // AnnounceBackup tells the cluster how far a proven backup goes, so that replicas need not keep their own agreed edits beside the records any more. It does
 // nothing where others go as far.
-func (d *Desk) AnnounceBackup(ctx context.Context, actor Actor, frontiers []record.Frontier) error {
+func (d Cluster) AnnounceBackup(ctx context.Context, actor Actor, frontiers []record.Frontier) error {
 	state, err := d.store.View(clusterrecovery.ClusterID)
 	if err != nil || state == nil {
 		return err
@@ -85,12 +85,12 @@ func (d *Desk) AnnounceBackup(ctx context.Context, actor Actor, frontiers []reco
 }
 
 // Covered gives how far proven backups go in a space.
-func (d *Desk) Covered(space record.Space) (clusterrecovery.Coverage, error) {
+func (d Cluster) Covered(space record.Space) (clusterrecovery.Coverage, error) {
 	state, err := d.store.Committed(clusterrecovery.ClusterID)
 	return clusterrecovery.Covered(state)[space], err
 }
 
-func (d *Desk) appendOne(ctx context.Context, draft record.Draft) (record.EditID, error) {
+func (d Cluster) appendOne(ctx context.Context, draft record.Draft) (record.EditID, error) {
 	ids, err := d.store.Append(ctx, draft)
 	if err != nil {
 		return record.EditID{}, err
@@ -124,7 +124,7 @@ func keptOfCluster(r record.Reader, field string) ([]byte, error) {
 
 // FormerNumber keeps a number that a record had before a recovery, so that it is still found by it. It gives the edit, or none when the record has the number
 // (still, or again).
-func (d *Desk) FormerNumber(ctx context.Context, actor Actor, id record.ID, number string) (record.EditID, error) {
+func (d Cluster) FormerNumber(ctx context.Context, actor Actor, id record.ID, number string) (record.EditID, error) {
 	state, err := d.store.View(id)
 	if err != nil || state == nil {
 		return record.EditID{}, err
@@ -144,7 +144,7 @@ func (d *Desk) FormerNumber(ctx context.Context, actor Actor, id record.ID, numb
 
 // Reinstate makes the device that recovered the cluster one of its nodes, and, where it was none, its person an administrator: whoever holds the recovery key
 // sets the cluster up again, also when no administrator's device is left. It gives the edit, or none when the cluster knows the device as a node.
-func (d *Desk) Reinstate(ctx context.Context, f DeviceFacts) (record.EditID, error) {
+func (d Cluster) Reinstate(ctx context.Context, f DeviceFacts) (record.EditID, error) {
 	id := identity.DeviceRecord(record.DeviceOf(f.Key))
 	state, err := d.store.View(id)
 	if err != nil {
@@ -174,7 +174,7 @@ func (d *Desk) Reinstate(ctx context.Context, f DeviceFacts) (record.EditID, err
 }
 
 // empower makes a person an active administrator.
-func (d *Desk) empower(ctx context.Context, id record.ID) error {
+func (d Cluster) empower(ctx context.Context, id record.ID) error {
 	state, err := d.store.View(id)
 	if err != nil || state == nil {
 		return err

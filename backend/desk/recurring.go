@@ -15,7 +15,7 @@ const ActionRecur = "recur"
 
 // ComingBack gives the system's edits that make what has come back by now, each once at a site. Of what was missed while nobody led, only the newest is made.
 // The errors say what cannot be made, by what it is called.
-func (d *Desk) ComingBack(r record.Reader, now time.Time) (drafts []record.Draft, errs map[string]error) {
+func (d Automation) ComingBack(r record.Reader, now time.Time) (drafts []record.Draft, errs map[string]error) {
 	errs = map[string]error{}
 	for i := range d.Rulebook().Recurring {
 		one := &d.Rulebook().Recurring[i]
@@ -40,7 +40,7 @@ func (d *Desk) ComingBack(r record.Reader, now time.Time) (drafts []record.Draft
 }
 
 // planned reports whether a recurring record was in the configuration when it came back: one that is written today does not bring yesterday's.
-func (d *Desk) planned(key string, at time.Time) bool {
+func (d Automation) planned(key string, at time.Time) bool {
 	rules := d.Rulebook()
 	if rules.At != nil {
 		rules = rules.At(at)
@@ -63,7 +63,7 @@ func (d *Desk) SiteCodes(r record.Reader, named []string) []string {
 	return codes
 }
 
-func (d *Desk) comingBack(one *automation.Recurring, site string, id record.ID) (record.Draft, error) {
+func (d Automation) comingBack(one *automation.Recurring, site string, id record.ID) (record.Draft, error) {
 	kind, known := d.Kinds().Kind(one.Kind)
 	fields := map[string]record.Value{}
 	if known {

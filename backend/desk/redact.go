@@ -41,7 +41,7 @@ func (d *Desk) Redact(ctx context.Context, actor Actor, id record.ID, r Removal)
 	if r.Sparing {
 		m.Op = record.OpRedactSparing
 	}
-	if err := d.removable(op, state, &m); err != nil {
+	if err := d.validator().removable(op, state, &m); err != nil {
 		return nil, err
 	}
 	if r.Item != (record.ID{}) { // the history shows it where entries stand
@@ -58,7 +58,7 @@ func (d *Desk) Redact(ctx context.Context, actor Actor, id record.ID, r Removal)
 }
 
 // unremovable gives the reason why what a mutation names can never be removed for good: what holds the site together, and what is no text of a person.
-func (d *Desk) unremovable(r record.Reader, m *record.Mutation) (*record.Reason, error) {
+func (d validator) unremovable(r record.Reader, m *record.Mutation) (*record.Reason, error) {
 	state, err := r.Committed(m.Record)
 	if err != nil || state == nil {
 		return nil, err
@@ -92,7 +92,7 @@ func Removable(kind string, field *record.Definition) bool {
 const nothingToRemove = "There is nothing there that can be removed for good. Texts and entries of lists can, with their files; states, numbers, choices and what holds the site together cannot."
 
 // removable refuses what the group would park: the leader removes what is agreed and nothing else.
-func (d *Desk) removable(op string, state *record.State, m *record.Mutation) error {
+func (d validator) removable(op string, state *record.State, m *record.Mutation) error {
 	agreed, err := d.store.Committed(state.ID)
 	if err != nil {
 		return err

@@ -64,7 +64,7 @@ func (d *Desk) Refers(state *record.State, file string, names ...string) bool {
 				tenures = append(tenures, other)
 			}
 		}
-		return slices.Contains(d.resolve(tenures, reference.Name{File: file, Text: name}), state.ID)
+		return slices.Contains(resolve(d, tenures, reference.Name{File: file, Text: name}), state.ID)
 	})
 }
 
@@ -78,10 +78,10 @@ func (d *Desk) Referenced(kind, file, name string) []record.ID {
 	if reference.Key(name) == "" {
 		return nil
 	}
-	return d.resolve(d.names.OfName(kind, name), reference.Name{File: file, Text: name})
+	return resolve(d, d.names.OfName(kind, name), reference.Name{File: file, Text: name})
 }
 
-func (d *Desk) resolve(tenures []reference.Tenure, name reference.Name) []record.ID {
+func resolve(d *Desk, tenures []reference.Tenure, name reference.Name) []record.ID {
 	return reference.Resolve(tenures, func() clock.Stamp { return d.names.Published(name) })
 }
 

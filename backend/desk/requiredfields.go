@@ -14,13 +14,13 @@ var assignmentFields = []string{trait.FieldAssignee, trait.FieldTeam, trait.Fiel
 
 // KeepExisting adapts a transition that was written for many records to one of them: a field that the status requires is filled only
 // where the record has no value. It also returns the values that were left out because the record has a different one.
-func (d *Desk) KeepExisting(state *record.State, mutations []record.Mutation) (adapted []record.Mutation, kept []record.Pair) {
+func (d Transitions) KeepExisting(state *record.State, mutations []record.Mutation) (adapted []record.Mutation, kept []record.Pair) {
 	return d.keepExisting(state, mutations, nil)
 }
 
 // KeepExistingInPreset is KeepExisting for a macro or a canned response. Its other fields also apply to a record that already has the
 // status.
-func (d *Desk) KeepExistingInPreset(state *record.State, mutations []record.Mutation) (adapted []record.Mutation, kept []record.Pair) {
+func (d Transitions) KeepExistingInPreset(state *record.State, mutations []record.Mutation) (adapted []record.Mutation, kept []record.Pair) {
 	mutations, kept = d.keepExisting(state, mutations, assignmentFields)
 	kind, known := d.Kinds().Kind(state.Kind)
 	for _, m := range mutations {
@@ -36,7 +36,7 @@ func (d *Desk) KeepExistingInPreset(state *record.State, mutations []record.Muta
 	return adapted, kept
 }
 
-func (d *Desk) keepExisting(
+func (d Transitions) keepExisting(
 	state *record.State, mutations []record.Mutation, replaced []string,
 ) (adapted []record.Mutation, kept []record.Pair) {
 	adapted = slices.Clone(mutations)
@@ -76,7 +76,7 @@ func requiredToReach(machine *workflow.Machine, from, to string) []string {
 
 // expiredReasons lists the reasons that a record still shows although they belong to a status that it leaves, with this transition or
 // with an earlier one that is not committed yet.
-func (d *Desk) expiredReasons(machine *workflow.Machine, state *record.State, m *record.Mutation) (expired []string) {
+func (d Transitions) expiredReasons(machine *workflow.Machine, state *record.State, m *record.Mutation) (expired []string) {
 	if state.Shown(m.Field).Equal(m.Value) {
 		return nil
 	}

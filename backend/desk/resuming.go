@@ -15,26 +15,26 @@ import (
 const ActionResume = "auto_resume"
 
 // Resume gives the system's edit that takes up a record again whose hold is over by now. state is the committed one; the leader proposes it, as with AutoClose.
-func (d *Desk) Resume(state *record.State, now time.Time) (draft record.Draft, due bool) {
+func (d Timers) Resume(state *record.State, now time.Time) (draft record.Draft, due bool) {
 	at, resumes := d.ResumesAt(state)
 	if !resumes || at > clock.At(now) {
 		return record.Draft{}, false
 	}
-	return record.Draft{Space: state.Space, Action: ActionResume, Mutations: []record.Mutation{d.ResumeTransition(state)}}, true
+	return record.Draft{Space: state.Space, Action: ActionResume, Mutations: []record.Mutation{d.Transitions().ResumeTransition(state)}}, true
 }
 
 // ResumesAt gives when a record on hold is taken up again by itself; false: somebody has to do so.
-func (d *Desk) ResumesAt(state *record.State) (at clock.Stamp, resumes bool) {
+func (d Timers) ResumesAt(state *record.State) (at clock.Stamp, resumes bool) {
 	until := state.Shown(trait.FieldHeldUntil)
 	if len(until) == 0 || state.Archived || sitemove.MovedTo(state) != "" || len(state.Fields[trait.FieldStatus].Values) != 1 ||
 		d.PhaseOf(state) != string(workflow.Paused) {
 		return 0, false
 	}
-	return until.AsInstant(), d.ResumeTransition(state).Op != ""
+	return until.AsInstant(), d.Transitions().ResumeTransition(state).Op != ""
 }
 
 // ResumeTransition gives the step from a hold back to work, the zero mutation where the life cycle has none that everybody may take.
-func (d *Desk) ResumeTransition(state *record.State) record.Mutation {
+func (d Transitions) ResumeTransition(state *record.State) record.Mutation {
 	machine, ok := d.MachineOf(state)
 	if !ok {
 		return record.Mutation{}
@@ -51,7 +51,7 @@ func (d *Desk) ResumeTransition(state *record.State) record.Mutation {
 }
 
 // withAnswer has a ticket that waits for its caller go on when the caller answers.
-func (d *Desk) withAnswer(state *record.State, author record.ID, mutations []record.Mutation) []record.Mutation {
+func (d Transitions) withAnswer(state *record.State, author record.ID, mutations []record.Mutation) []record.Mutation {
 	if len(state.Shown(trait.FieldHoldReason)) == 0 || d.PhaseOf(state) != string(workflow.Paused) {
 		return mutations
 	}
@@ -75,7 +75,7 @@ func (d *Desk) withAnswer(state *record.State, author record.ID, mutations []rec
 }
 
 // Timed gives the system's edit that time has brought about on a record, and when the next one is due if the record stays as it is; zero: never.
-func (d *Desk) Timed(r record.Reader, state *record.State, now time.Time) (draft record.Draft, due bool, next clock.Stamp) {
+func (d Timers) Timed(r record.Reader, state *record.State, now time.Time) (draft record.Draft, due bool, next clock.Stamp) {
 	if draft, due = d.AutoClose(state, now); due {
 		return draft, true, 0
 	}
@@ -84,7 +84,7 @@ func (d *Desk) Timed(r record.Reader, state *record.State, now time.Time) (draft
 	}
 	var comes clock.Stamp
 	if timer := d.RulesOf(state.Kind).Timer; timer != nil {
-		draft, due, comes = timer.Due(d, r, state, now)
+		draft, due, comes = timer.Due(d.Desk, r, state, now)
 	}
 	if !due {
 		var next clock.Stamp
@@ -94,7 +94,7 @@ func (d *Desk) Timed(r record.Reader, state *record.State, now time.Time) (draft
 	if due {
 		return draft, true, 0
 	}
-	noted, next := d.Quiet(r, state, now)
+	noted, next := d.Automation().Quiet(r, state, now)
 	if noted != nil {
 		return *noted, true, 0
 	}

@@ -24,10 +24,10 @@ func (b *bench) held(until time.Time) record.ID {
 func TestAHoldEndsByItselfWhenItsTimeHasCome(t *testing.T) {
 	b := newBench(t)
 	id := b.held(b.now.Add(48 * time.Hour))
-	if _, due := b.Resume(b.committed[id], b.now.Add(47*time.Hour)); due {
+	if _, due := b.Timers().Resume(b.committed[id], b.now.Add(47*time.Hour)); due {
 		t.Error("it is resumed an hour early")
 	}
-	draft, due := b.Resume(b.committed[id], b.now.Add(48*time.Hour))
+	draft, due := b.Timers().Resume(b.committed[id], b.now.Add(48*time.Hour))
 	if !due {
 		t.Fatal("it stays on hold after its time")
 	}
@@ -43,7 +43,7 @@ func TestAHoldEndsByItselfWhenItsTimeHasCome(t *testing.T) {
 	if status, until := state.Shown("status").AsText(), state.Shown("held_until"); status != "in_progress" || len(until) > 0 || len(state.Shown("hold_reason")) > 0 {
 		t.Errorf("it is %s, held until %v for %v; want in progress and neither", status, until, state.Shown("hold_reason"))
 	}
-	if _, due := b.Resume(b.committed[b.held(time.Time{})], b.now.Add(1000*time.Hour)); due {
+	if _, due := b.Timers().Resume(b.committed[b.held(time.Time{})], b.now.Add(1000*time.Hour)); due {
 		t.Error("a hold without an end ends by itself")
 	}
 }

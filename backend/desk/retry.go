@@ -44,7 +44,7 @@ func (d *Desk) Retry(ctx context.Context, actor Actor, parked *record.Edit) (rec
 		if m.Op == record.OpSettle || HasAllEntries(state, []record.Mutation{m}) {
 			continue
 		}
-		if err := d.renew(actor, parked, state, &m); err != nil {
+		if err := renew(d, actor, parked, state, &m); err != nil {
 			return id, err
 		}
 		again = append(again, m)
@@ -54,7 +54,7 @@ func (d *Desk) Retry(ctx context.Context, actor Actor, parked *record.Edit) (rec
 }
 
 // renew lets a step or a claim start from what the record says now; one that would be refused again is a fault.
-func (d *Desk) renew(actor Actor, parked *record.Edit, state *record.State, m *record.Mutation) error {
+func renew(d *Desk, actor Actor, parked *record.Edit, state *record.State, m *record.Mutation) error {
 	const op = "desk.Retry"
 	switch m.Op {
 	case record.OpTransition:

@@ -78,12 +78,12 @@ func (d *Decider) Permit(r record.Reader, e *record.Edit) *record.Reason {
 	if reason := d.permitDevice(r, e); reason != nil {
 		return reason
 	}
-	reason, err := d.desk.refusal(r, e.Author, e.Action, e.Mutations)
+	reason, err := d.desk.Permissions().refusal(r, e.Author, e.Action, e.Mutations)
 	if err == nil && reason == nil {
 		reason, err = d.desk.moved(r, e.Author, e.Mutations)
 	}
 	if err == nil && reason == nil {
-		reason, err = d.desk.outrun(r, e)
+		reason, err = d.desk.Approvals().outrun(r, e)
 	}
 	if err == nil && reason == nil {
 		reason, err = unsent(r, e)
@@ -92,7 +92,7 @@ func (d *Decider) Permit(r record.Reader, e *record.Edit) *record.Reason {
 		reason, err = d.permitOwn(r, e)
 	}
 	if err == nil && reason == nil {
-		reason, err = d.desk.shortcoming(r, e.Author, e.Action, e.Mutations)
+		reason, err = d.desk.validator().shortcoming(r, e.Author, e.Action, e.Mutations)
 	}
 	if err != nil {
 		return &record.Reason{Code: "unreadable", Sentence: "The permissions could not be read. Try the change again."}
@@ -187,7 +187,7 @@ func (d *Decider) Transition(r record.Reader, s *record.State, e *record.Edit, m
 	if err := machine.Allowed(current, to); err != nil && !back {
 		return tooLate(machine.Label(current), machine.Label(to))
 	}
-	if missing := d.desk.MissingFields(machine, s, m, current, back); missing != "" {
+	if missing := d.desk.Transitions().MissingFields(machine, s, m, current, back); missing != "" {
 		return &record.Reason{Code: "field_missing", Sentence: machine.Label(to) + " needs " + missing + "."}
 	}
 	if reason := d.mayTake(r, machine, e, current, to); reason != nil {
@@ -209,7 +209,7 @@ func takesBack(machine *workflow.Machine, s *record.State, e *record.Edit, m *re
 
 // mayHaveLacked reports whether a record may have been in a state without what that asks for: imports and the system are not asked. Going back there asks for
 // nothing either. Calling a step an undo is still no way to end work without saying how.
-func (d *Desk) mayHaveLacked(machine *workflow.Machine, s *record.State, state string) bool {
+func (d Transitions) mayHaveLacked(machine *workflow.Machine, s *record.State, state string) bool {
 	imported := wasImported(s)
 	if phase := machine.Phase(state); phase == workflow.Open || phase == workflow.Paused {
 		return imported || d.RulesOf(s.Kind).IsTicket || state == machine.Initial()
@@ -246,7 +246,7 @@ func (d *Decider) mayTake(r record.Reader, machine *workflow.Machine, e *record.
 
 // MissingFields names, as people know them, the fields that a step still needs. One that is taken back leads to a state that may have had no reason: a hold that
 // came with an import.
-func (d *Desk) MissingFields(machine *workflow.Machine, s *record.State, m *record.Mutation, current string, back bool) string {
+func (d Transitions) MissingFields(machine *workflow.Machine, s *record.State, m *record.Mutation, current string, back bool) string {
 	if back && d.mayHaveLacked(machine, s, m.Value.AsText()) {
 		return ""
 	}
@@ -279,7 +279,7 @@ func (d *Desk) MissingFields(machine *workflow.Machine, s *record.State, m *reco
 
 // MissingFor says what a step lacks that is to be taken now, so that its author hears of it at once. A step that does not fit the present state is the leader's
 // to judge: others may have moved the record on.
-func (d *Desk) MissingFor(state *record.State, mutations []record.Mutation, back bool) string {
+func (d Transitions) MissingFor(state *record.State, mutations []record.Mutation, back bool) string {
 	machine, ok := d.MachineOf(state)
 	if !ok {
 		return ""
@@ -345,7 +345,7 @@ func (d *Decider) Consequences(r record.Reader, e *record.Edit, touched map[reco
 			continue
 		}
 		if d.desk.Kinds().Has(state.Kind, trait.Staged) {
-			derived = append(derived, d.desk.PhaseMarks(r, e, state, m)...)
+			derived = append(derived, d.desk.Transitions().PhaseMarks(r, e, state, m)...)
 		}
 		derived = append(derived, d.outlived(r, state, m)...)
 	}
@@ -353,7 +353,7 @@ func (d *Decider) Consequences(r record.Reader, e *record.Edit, touched map[reco
 }
 
 // PhaseMarks notes which phase a ticket entered, when it was resolved and closed, and counts how often it was reopened.
-func (d *Desk) PhaseMarks(r record.Reader, e *record.Edit, state *record.State, m *record.Mutation) []record.Mutation {
+func (d Transitions) PhaseMarks(r record.Reader, e *record.Edit, state *record.State, m *record.Mutation) []record.Mutation {
 	machine, ok := d.MachineOf(state)
 	if !ok {
 		return nil
@@ -430,7 +430,7 @@ func (d *Decider) outlived(r record.Reader, state *record.State, m *record.Mutat
 
 // withReasons has a step that is taken back bring the reasons that the state asks for and the record still shows. The step that left the state may not be decided
 // yet, and empties them once it is.
-func (d *Desk) withReasons(state *record.State, mutations []record.Mutation) []record.Mutation {
+func (d Transitions) withReasons(state *record.State, mutations []record.Mutation) []record.Mutation {
 	machine, ok := d.MachineOf(state)
 	if !ok {
 		return mutations

@@ -157,12 +157,12 @@ func TestClustersAreFoundedOnce(t *testing.T) {
 func TestDevicesThatAreShutOutDecideNothing(t *testing.T) {
 	b := newBench(t)
 	id := b.incident().ID
-	if err := b.Revoke(t.Context(), admin, b.deviceID("b"), desk.Revocation{Why: "Ben went to a competitor", As: identity.Left}); err != nil {
+	if err := b.Cluster().Revoke(t.Context(), admin, b.deviceID("b"), desk.Revocation{Why: "Ben went to a competitor", As: identity.Left}); err != nil {
 		t.Fatal(err)
 	}
 	b.force("b", ben, id, "edit", record.Mutation{Op: record.OpSet, Field: "title", Value: record.Text("Still here")})
 	b.expect(record.Parked, desk.DeviceRevoked)
-	if err := b.Revoke(t.Context(), admin, b.deviceID("b"), desk.Revocation{Why: "It was stolen", As: identity.Compromised}); err != nil {
+	if err := b.Cluster().Revoke(t.Context(), admin, b.deviceID("b"), desk.Revocation{Why: "It was stolen", As: identity.Compromised}); err != nil {
 		t.Fatal(err)
 	}
 	b.force("b", ben, id, "edit", record.Mutation{Op: record.OpSet, Field: "title", Value: record.Text("It is me, Ben")})
@@ -172,7 +172,7 @@ func TestDevicesThatAreShutOutDecideNothing(t *testing.T) {
 func TestShuttingOutNeedsAReason(t *testing.T) {
 	b := newBench(t)
 	for _, r := range []desk.Revocation{{As: identity.Left}, {Why: " ", As: identity.Left}, {Why: "Stolen"}, {Why: "Stolen", As: "lost"}} {
-		if err := b.Revoke(t.Context(), admin, b.deviceID("b"), r); !fault.Is(err, fault.Invalid) {
+		if err := b.Cluster().Revoke(t.Context(), admin, b.deviceID("b"), r); !fault.Is(err, fault.Invalid) {
 			t.Errorf("%+v: %v", r, err)
 		}
 	}
@@ -182,7 +182,7 @@ func TestTheDeskRefusesAtOnceWhatTheLeaderWould(t *testing.T) {
 	b := newBench(t)
 	b.device = "b"
 	before := len(b.outcomes)
-	if _, err := b.Publish(t.Context(), tech, "", "deadbeef", []byte("pack")); !fault.Is(err, fault.Forbidden) {
+	if _, err := b.Cluster().Publish(t.Context(), tech, "", "deadbeef", []byte("pack")); !fault.Is(err, fault.Forbidden) {
 		t.Errorf("got %v, want %s", err, fault.Forbidden)
 	}
 	if len(b.outcomes) != before {
@@ -332,7 +332,7 @@ func TestTheSystemClosesNothingThatIsNotDue(t *testing.T) {
 	b.force("a", record.ID{}, id, desk.ActionAutoClose, closing)
 	b.passedOver(id, "resolved")
 
-	draft, due := b.AutoClose(b.committed[id], b.now.Add(10*24*time.Hour))
+	draft, due := b.Timers().AutoClose(b.committed[id], b.now.Add(10*24*time.Hour))
 	if !due {
 		t.Fatal("ten days after its resolution it is not due")
 	}

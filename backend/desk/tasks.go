@@ -124,11 +124,11 @@ func (d *Desk) MoveTask(ctx context.Context, actor Actor, id, before record.ID) 
 	if len(intents) == 0 {
 		return nil
 	}
-	return d.allTogether(ctx, actor, intents)
+	return allTogether(ctx, d, actor, intents)
 }
 
 // allTogether makes changes of several records of which none makes sense without the others.
-func (d *Desk) allTogether(ctx context.Context, actor Actor, intents []Intent) error {
+func allTogether(ctx context.Context, d *Desk, actor Actor, intents []Intent) error {
 	planned, err := d.ChangeTogether(ctx, actor, intents, true)
 	if err != nil {
 		return err

@@ -99,7 +99,7 @@ func (d *Desk) Steps(state *record.State, field string, person record.ID) ([]Ste
 				return nil, err
 			}
 		}
-		reason, err := d.refusal(d.Views(), person, "edit", []record.Mutation{{
+		reason, err := d.Permissions().refusal(d.Views(), person, "edit", []record.Mutation{{
 			Op: record.OpTransition, Record: state.ID, Field: field, Value: record.Text(last.To),
 		}})
 		if err != nil {
@@ -110,7 +110,7 @@ func (d *Desk) Steps(state *record.State, field string, person record.ID) ([]Ste
 		} else if err := machine.MayTake(last.From, last.To, held); err != nil {
 			step.Allowed, step.Why = false, fault.SentenceOf(err)
 		}
-		d.objected(state, &step)
+		d.Transitions().objected(state, &step)
 		steps = append(steps, step)
 	}
 	return steps, nil

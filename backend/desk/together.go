@@ -57,7 +57,7 @@ func (d *Desk) ChangeTogether(ctx context.Context, actor Actor, intents []Intent
 		state, err := d.Find("desk.ChangeTogether", intent.Record)
 		var mutations []record.Mutation
 		if err == nil {
-			mutations, err = d.effective(state, intent.Action, intent.Mutations)
+			mutations, err = effective(d, state, intent.Action, intent.Mutations)
 		}
 		if err == nil && len(mutations) == 0 {
 			result.Same++
@@ -93,7 +93,7 @@ func (d *Desk) ChangeTogether(ctx context.Context, actor Actor, intents []Intent
 }
 
 // effective leaves out what a record has already, and binds the rest to what it shows now.
-func (d *Desk) effective(state *record.State, action string, mutations []record.Mutation) ([]record.Mutation, error) {
+func effective(d *Desk, state *record.State, action string, mutations []record.Mutation) ([]record.Mutation, error) {
 	var changes []record.Mutation
 	overrides := slices.ContainsFunc(mutations, func(m record.Mutation) bool {
 		return m.Field == trait.FieldPriority && !state.Shown(m.Field).Equal(m.Value)

@@ -12,14 +12,14 @@ import (
 )
 
 // urgent reports whether the approval of a record cannot wait until a node is reached.
-func (d *Desk) urgent(state *record.State) bool {
+func (d Approvals) urgent(state *record.State) bool {
 	is := d.RulesOf(state.Kind).Approval.IsUrgent
 	return is != nil && is(state.Shown)
 }
 
 // withForeseenRound gives an urgent record with the round that the leader will begin once it has the tentative edits, so that people at a cut-off site can vote
 // in it. Should the leader begin another one, their votes are parked.
-func (d *Desk) withForeseenRound(state *record.State) *record.State {
+func (d Approvals) withForeseenRound(state *record.State) *record.State {
 	if state.Pending == 0 || !d.urgent(state) {
 		return state
 	}
@@ -40,7 +40,7 @@ func (d *Desk) withForeseenRound(state *record.State) *record.State {
 }
 
 // askingEdit gives the last tentative edit that asks for a decision on a record, or changes what is asked, with the step that is asked for; nil: there is none.
-func (d *Desk) askingEdit(state *record.State) (asking *record.Edit, yes workflow.Transition) {
+func (d Approvals) askingEdit(state *record.State) (asking *record.Edit, yes workflow.Transition) {
 	kind, known := d.Kinds().Kind(state.Kind)
 	machine, alive := d.MachineOf(state)
 	agreed, err := d.store.Committed(state.ID)
@@ -71,7 +71,7 @@ func (d *Desk) askingEdit(state *record.State) (asking *record.Edit, yes workflo
 }
 
 // goOnAtOnce takes the step that the votes on an urgent record have approved, without waiting for the leader to count them.
-func (d *Desk) goOnAtOnce(ctx context.Context, actor Actor, state *record.State) (*record.State, error) {
+func (d Approvals) goOnAtOnce(ctx context.Context, actor Actor, state *record.State) (*record.State, error) {
 	stands := d.ApprovalOf(state, actor.Person)
 	if !d.urgent(state) || stands == nil || !stands.Open || stands.Result.Outcome != approval.Approved {
 		return state, nil
@@ -89,7 +89,7 @@ func (d *Desk) goOnAtOnce(ctx context.Context, actor Actor, state *record.State)
 }
 
 // concluded reports whether a step is the one that the leader has just taken itself by counting the votes.
-func (d *Desk) concluded(state *record.State, m *record.Mutation) bool {
+func (d Approvals) concluded(state *record.State, m *record.Mutation) bool {
 	if !d.urgent(state) || !state.Shown(m.Field).Equal(m.Value) || len(m.With) > 0 {
 		return false
 	}

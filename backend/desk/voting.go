@@ -36,7 +36,7 @@ type Ballot struct {
 }
 
 // Vote says yes or no to what a record asks for. What comes of it is decided by the leader, from all votes.
-func (d *Desk) Vote(ctx context.Context, actor Actor, id record.ID, b Ballot) (*record.State, error) {
+func (d Approvals) Vote(ctx context.Context, actor Actor, id record.ID, b Ballot) (*record.State, error) {
 	const op = "desk.Vote"
 	state, err := d.Find(op, id)
 	if err != nil {
@@ -86,7 +86,7 @@ func (d *Desk) Vote(ctx context.Context, actor Actor, id record.ID, b Ballot) (*
 
 // lastTentative gives each device's last tentative edit of records in a space. A vote names them, so that the leader counts it after the request, the other votes
 // and the attendance that it rests on.
-func (d *Desk) lastTentative(space record.Space, records ...record.ID) []record.EditID {
+func (d Approvals) lastTentative(space record.Space, records ...record.ID) []record.EditID {
 	if d.tentative == nil {
 		return nil
 	}
@@ -102,7 +102,7 @@ func (d *Desk) lastTentative(space record.Space, records ...record.ID) []record.
 }
 
 // decideAlone takes the step that an answer means. The reason for a refusal goes where the step asks for one, or into a note.
-func (d *Desk) decideAlone(ctx context.Context, actor Actor, state *record.State, b Ballot) (*record.State, error) {
+func (d Approvals) decideAlone(ctx context.Context, actor Actor, state *record.State, b Ballot) (*record.State, error) {
 	machine, _ := d.MachineOf(state)
 	step, no, _ := machine.Decision(state.Shown(trait.FieldStatus).AsText())
 	if b.Yes {
@@ -122,7 +122,7 @@ func (d *Desk) decideAlone(ctx context.Context, actor Actor, state *record.State
 }
 
 // SpeaksFor gives those who are asked about a record and have let a person note their answer in a meeting.
-func (d *Desk) SpeaksFor(state *record.State, in, person record.ID) []record.ID {
+func (d Approvals) SpeaksFor(state *record.State, in, person record.ID) []record.ID {
 	round := approval.RoundOn(d.withForeseenRound(state))
 	if round == nil || round.Own(person) {
 		return nil
@@ -131,7 +131,7 @@ func (d *Desk) SpeaksFor(state *record.State, in, person record.ID) []record.ID 
 }
 
 // chaired gives those for whom a person speaks about a record in a meeting. A board decides on changes, and on nothing else that its members are asked.
-func (d *Desk) chaired(r record.Reader, about *record.State, in, person record.ID) []record.ID {
+func (d Approvals) chaired(r record.Reader, about *record.State, in, person record.ID) []record.ID {
 	represented := d.RulesOf(about.Kind).Approval.Represented
 	held, err := r.Committed(in)
 	if err != nil || held == nil || represented == nil {
@@ -141,7 +141,7 @@ func (d *Desk) chaired(r record.Reader, about *record.State, in, person record.I
 }
 
 // Escalated reports whether the time of those who are asked about a record is over, and a person may decide in their place.
-func (d *Desk) Escalated(state *record.State, person record.ID, now time.Time) bool {
+func (d Approvals) Escalated(state *record.State, person record.ID, now time.Time) bool {
 	round := approval.RoundOn(state)
 	if round == nil || round.Until == 0 || clock.At(now) < round.Until || round.Own(person) || !d.deciding(state) || d.onHold(state) {
 		return false
@@ -153,7 +153,7 @@ func (d *Desk) Escalated(state *record.State, person record.ID, now time.Time) b
 }
 
 // deciding reports whether a record is where a decision is asked for.
-func (d *Desk) deciding(state *record.State) bool {
+func (d Approvals) deciding(state *record.State) bool {
 	kind, known := d.Kinds().Kind(state.Kind)
 	machine, alive := d.MachineOf(state)
 	if !known || !alive || !kind.Has(trait.Approved) {
@@ -174,7 +174,7 @@ type Approval struct {
 }
 
 // ApprovalOf gives how the newest round of a record stands, and what a person may say to it; nil where nobody was or has to be asked.
-func (d *Desk) ApprovalOf(state *record.State, person record.ID) *Approval {
+func (d Approvals) ApprovalOf(state *record.State, person record.ID) *Approval {
 	state = d.withForeseenRound(state)
 	round := approval.RoundOn(state)
 	if round == nil {
@@ -193,7 +193,7 @@ func (d *Desk) ApprovalOf(state *record.State, person record.ID) *Approval {
 }
 
 // seatOf gives for whom a person may speak: for themselves, or for the first of those whom they stand in for.
-func (d *Desk) seatOf(r record.Reader, state *record.State, round *approval.Round, person record.ID) record.ID {
+func (d Approvals) seatOf(r record.Reader, state *record.State, round *approval.Round, person record.ID) record.ID {
 	if round.Own(person) || person == (record.ID{}) || isInactive(r, person) {
 		return record.ID{}
 	}
@@ -235,7 +235,7 @@ func hasSeen(m *record.Mutation) bool {
 }
 
 // improper gives the reason why a vote, or a look at a mention, is not taken.
-func (d *Desk) improper(r record.Reader, author record.ID, mutations []record.Mutation) (*record.Reason, error) {
+func (d Approvals) improper(r record.Reader, author record.ID, mutations []record.Mutation) (*record.Reason, error) {
 	voted := slices.ContainsFunc(mutations, func(m record.Mutation) bool { return m.Field == trait.FieldVotes && m.Op == record.OpAppend })
 	for i := range mutations {
 		m := &mutations[i]
@@ -265,7 +265,7 @@ func (d *Desk) improper(r record.Reader, author record.ID, mutations []record.Mu
 	return nil, nil
 }
 
-func (d *Desk) impropriety(r record.Reader, state *record.State, author record.ID, m *record.Mutation) *record.Reason {
+func (d Approvals) impropriety(r record.Reader, state *record.State, author record.ID, m *record.Mutation) *record.Reason {
 	no := func(sentence string) *record.Reason { return &record.Reason{Code: "not_asked", Sentence: sentence} }
 	vote := approval.VoteIn(m.Value, author, 0)
 	var round *approval.Round
@@ -293,7 +293,7 @@ const RoundClosed fault.Code = "round_closed"
 
 // outrun parks a vote that changes nothing any more and whose author would believe otherwise: it is about what the record no longer says, or against what was
 // decided. A late one that agrees is kept beside the others.
-func (d *Desk) outrun(r record.Reader, e *record.Edit) (*record.Reason, error) {
+func (d Approvals) outrun(r record.Reader, e *record.Edit) (*record.Reason, error) {
 	at := slices.IndexFunc(e.Mutations, func(m record.Mutation) bool { return m.Field == trait.FieldVotes && m.Op == record.OpAppend })
 	if at < 0 || e.Author == (record.ID{}) || e.Action == ActionImport {
 		return nil, nil
@@ -326,7 +326,7 @@ func (d *Desk) outrun(r record.Reader, e *record.Edit) (*record.Reason, error) {
 }
 
 // selfReportRefusal returns the message for an entry in another person's name if the mutation appends to a self-reported list, or "".
-func (d *Desk) selfReportRefusal(m *record.Mutation) string {
+func (d Approvals) selfReportRefusal(m *record.Mutation) string {
 	if m.Op != record.OpAppend {
 		return ""
 	}

@@ -11,7 +11,7 @@ import (
 
 // onWay takes the steps between for a person who goes to a state that the life cycle has no single step to: who resolves a new ticket begins and ends it in one
 // change. Steps that are a decision of certain roles are never taken by the way. Where no way leads, the step stays as it is.
-func (d *Desk) onWay(state *record.State, mutations []record.Mutation) []record.Mutation {
+func (d Transitions) onWay(state *record.State, mutations []record.Mutation) []record.Mutation {
 	machine, ok := d.MachineOf(state)
 	if !ok {
 		return mutations
@@ -35,7 +35,7 @@ func (d *Desk) onWay(state *record.State, mutations []record.Mutation) []record.
 }
 
 // leadsOn refuses a step that the life cycle does not have from where the record is: made all the same, it would only wait for somebody's decision.
-func (d *Desk) leadsOn(state *record.State, mutations []record.Mutation) error {
+func (d Transitions) leadsOn(state *record.State, mutations []record.Mutation) error {
 	machine, ok := d.MachineOf(state)
 	if !ok {
 		return nil

@@ -113,7 +113,7 @@ func agendaItems(v *api.Services, held *record.State) ([]AgendaItem, error) {
 			ReviewBy: reviewBy(v, state), Approval: v.ApprovalView(state), SpeakFor: []api.Ref{}, Minutes: meeting.Minutes(held, id),
 		}
 		if part == meeting.ToDecide {
-			item.SpeakFor = v.Refs(v.Desk.SpeaksFor(state, held.ID, v.Actor.Person))
+			item.SpeakFor = v.Refs(v.Desk.Approvals().SpeaksFor(state, held.ID, v.Actor.Person))
 		}
 		items = append(items, item)
 	}

@@ -54,7 +54,7 @@ func TestABoardDecidesInItsMeetingForThoseWhoAreThere(t *testing.T) {
 		t.Fatalf("the agenda is %+v", items)
 	}
 	forCem := func(id string) error {
-		_, err := ana.Desk().Vote(t.Context(), ana.Actor(), uuid.MustParse(id), desk.Ballot{Yes: true, Seat: cem.Actor().Person, Meeting: uuid.MustParse(held)})
+		_, err := ana.Desk().Approvals().Vote(t.Context(), ana.Actor(), uuid.MustParse(id), desk.Ballot{Yes: true, Seat: cem.Actor().Person, Meeting: uuid.MustParse(held)})
 		return err
 	}
 	if !fault.Is(forCem(grave), fault.Forbidden) {

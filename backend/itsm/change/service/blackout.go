@@ -95,7 +95,7 @@ func Unschedule(d *desk.Desk, state *record.State, now time.Time) (draft record.
 		Op: record.OpTransition, Record: state.ID, Field: trait.FieldStatus, From: change.Scheduled, Value: record.Text(machine.Initial()),
 	}
 	state.Complete(&step)
-	if d.MissingFor(state, []record.Mutation{step}, false) != "" {
+	if d.Transitions().MissingFor(state, []record.Mutation{step}, false) != "" {
 		return record.Draft{}, false // a custom life cycle asks for something that only a person can enter
 	}
 	text := "This change was taken off the schedule because it lies in the blackout “" + label + "”. Plan it for another time."

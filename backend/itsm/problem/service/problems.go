@@ -225,7 +225,7 @@ func resolveByFix(d *desk.Desk, actor desk.Actor, incident, cause *record.State,
 			m.With = with
 		}
 		incident.Complete(&m)
-		if d.MissingFields(machine, incident, &m, step.From, false) != "" {
+		if d.Transitions().MissingFields(machine, incident, &m, step.From, false) != "" {
 			return nil, nil
 		}
 		steps = append(steps, m)

@@ -163,7 +163,7 @@ func (w *fulfilment) next() ([]record.Mutation, error) {
 
 // make gives the tasks that the form names, all in one edit: those that wait for none are open.
 func (w *fulfilment) make() ([]record.Mutation, error) {
-	filled := w.desk.FormOf(w.request)
+	filled := w.desk.Approvals().FormOf(w.request)
 	if filled == nil {
 		return nil, nil
 	}
@@ -285,7 +285,7 @@ func (w *fulfilment) take(way []workflow.Transition) []record.Mutation {
 	}
 	steps := desk.SplitTransition(w.machine, m, way)
 	for i := range steps {
-		if w.desk.MissingFields(w.machine, w.request, &steps[i], steps[i].From, false) != "" {
+		if w.desk.Transitions().MissingFields(w.machine, w.request, &steps[i], steps[i].From, false) != "" {
 			return nil
 		}
 	}
@@ -294,7 +294,7 @@ func (w *fulfilment) take(way []workflow.Transition) []record.Mutation {
 
 // outcome says what was done: in the words of the form, or else by the names of the tasks.
 func (w *fulfilment) outcome() string {
-	if filled := w.desk.FormOf(w.request); filled != nil && filled.Done() != "" {
+	if filled := w.desk.Approvals().FormOf(w.request); filled != nil && filled.Done() != "" {
 		return filled.Done()
 	}
 	var titles []string
