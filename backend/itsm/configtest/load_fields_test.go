@@ -12,10 +12,7 @@ import (
 
 // Every file can refer to a custom field by its key alone, whichever file defines it.
 func TestOwnFieldsAreCalledByTheirKeys(t *testing.T) {
-	var kinds []string
-	for _, kind := range itsm.Kinds() {
-		kinds = append(kinds, kind.Name)
-	}
+	kinds := itsm.ConfigSchema().KindNames()
 	tree := starter(t)
 	in := "kinds: [" + strings.Join(kinds, ", ") + "]\nfields:\n"
 	tree["fields/a.yaml"] = in + "  - {key: shelf, label: Shelf, type: text, shown_when: {floor: [cellar]}}\n"
