@@ -9,7 +9,7 @@ import (
 	"holdfast/app/api"
 )
 
-// Hub hands change events to every listener; events that a slow listener has not taken are merged into one.
+// Hub delivers change events to every subscriber. Events that a slow subscriber has not received yet are merged into one.
 type Hub struct {
 	mu        sync.Mutex
 	revision  uint64
@@ -20,18 +20,19 @@ type Hub struct {
 type listener struct {
 	out     chan api.ChangeEvent
 	wake    chan struct{}
-	waiting *api.ChangeEvent // guarded by broadcast.mu
+	waiting *api.ChangeEvent // guarded by Hub.mu
 }
 
+// New returns a hub without subscribers.
 func New() *Hub { return &Hub{listeners: map[*listener]struct{}{}} }
 
-// MaxIDs is how many ids one event names; more are told as "many".
+// MaxIDs limits the record ids in one event. An event with kinds but no ids means that many records changed.
 const MaxIDs = 100
 
-// AllKinds stands in an event for all kinds of records.
+// AllKinds in an event's kinds means every kind of record.
 const AllKinds = "*"
 
-// Send tells every listener. It never waits.
+// Send queues an event for every subscriber. It never blocks.
 func (b *Hub) Send(event api.ChangeEvent) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -42,7 +43,7 @@ func (b *Hub) Send(event api.ChangeEvent) {
 			copied := event
 			l.waiting = &copied
 		} else {
-			merge(l.waiting, &event)
+			mergeEvents(l.waiting, &event)
 		}
 		select {
 		case l.wake <- struct{}{}:
@@ -51,7 +52,7 @@ func (b *Hub) Send(event api.ChangeEvent) {
 	}
 }
 
-func merge(into, from *api.ChangeEvent) {
+func mergeEvents(into, from *api.ChangeEvent) {
 	into.Revision, into.Sync, into.Config = from.Revision, into.Sync || from.Sync, into.Config || from.Config
 	many := (len(into.IDs) == 0 && len(into.Kinds) > 0) || (len(from.IDs) == 0 && len(from.Kinds) > 0)
 	into.IDs = append(append([]string{}, into.IDs...), from.IDs...)
@@ -62,7 +63,7 @@ func merge(into, from *api.ChangeEvent) {
 	}
 }
 
-// Subscribe gives a channel that is closed when ctx or the broadcast ends.
+// Subscribe returns a channel of events that is closed when ctx ends or the hub closes.
 func (b *Hub) Subscribe(ctx context.Context) <-chan api.ChangeEvent {
 	l := &listener{out: make(chan api.ChangeEvent), wake: make(chan struct{}, 1)}
 	b.mu.Lock()
@@ -72,21 +73,21 @@ func (b *Hub) Subscribe(ctx context.Context) <-chan api.ChangeEvent {
 		return l.out
 	}
 	b.listeners[l] = struct{}{}
-	go b.feed(ctx, l)
+	go b.deliver(ctx, l)
 	return l.out
 }
 
-// feed ends with its listener's ctx, or with the broadcast, which wakes it a last time.
-func (b *Hub) feed(ctx context.Context, l *listener) {
+// deliver passes events to one subscriber until its ctx ends or the hub closes, which wakes it a last time.
+func (b *Hub) deliver(ctx context.Context, l *listener) {
 	defer close(l.out)
-	defer b.drop(l)
+	defer b.unsubscribe(l)
 	for {
 		select {
 		case <-ctx.Done():
 			return
 		case <-l.wake:
 		}
-		event, closed := b.take(l)
+		event, closed := b.takeWaiting(l)
 		if closed {
 			return
 		}
@@ -101,7 +102,8 @@ func (b *Hub) feed(ctx context.Context, l *listener) {
 	}
 }
 
-func (b *Hub) take(l *listener) (*api.ChangeEvent, bool) {
+// takeWaiting removes and returns a subscriber's waiting event, if any, and reports whether the hub is closed.
+func (b *Hub) takeWaiting(l *listener) (*api.ChangeEvent, bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	event := l.waiting
@@ -109,12 +111,13 @@ func (b *Hub) take(l *listener) (*api.ChangeEvent, bool) {
 	return event, b.closed
 }
 
-func (b *Hub) drop(l *listener) {
+func (b *Hub) unsubscribe(l *listener) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	delete(b.listeners, l)
 }
 
+// Close ends all subscriptions.
 func (b *Hub) Close() {
 	b.mu.Lock()
 	defer b.mu.Unlock()

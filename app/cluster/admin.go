@@ -10,21 +10,21 @@ import (
 // It implements api.Sync.
 type Admin struct{ *Service }
 
-// mayManage checks that the person of this device may change how the cluster is made up.
-func (sh Admin) mayManage(op string) error {
-	may, err := sh.manages()
+// checkMayManage fails with fault.Forbidden unless the operator may manage nodes, devices and backups.
+func (s Admin) checkMayManage(op string) error {
+	may, err := s.canManage()
 	if err == nil && !may {
 		err = fault.New(fault.Forbidden, op, "Your roles do not allow you to look after nodes, devices and backups. Ask an administrator.")
 	}
 	return err
 }
 
-// manages reports whether the person of this device may change how the cluster is made up. Nobody in particular works on a node, and may.
-func (sh Admin) manages() (bool, error) {
-	person := sh.replica.operator().Person
+// canManage reports whether the operator may manage the cluster. A node that belongs to no person always may.
+func (s Admin) canManage() (bool, error) {
+	person := s.replica.operator().Person
 	if person == (record.ID{}) {
 		return true, nil
 	}
-	may, err := sh.replica.Desk.May(person, []string{policy.ClusterManage})
+	may, err := s.replica.Desk.May(person, []string{policy.ClusterManage})
 	return may[policy.ClusterManage], err
 }

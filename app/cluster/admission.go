@@ -19,11 +19,11 @@ import (
 	"holdfast/sync/enrol"
 )
 
-// admissionTime bounds how long a joining device waits for the cluster to agree that it belongs to it.
-const admissionTime = 15 * time.Second
+// admissionTimeout limits how long a joining device waits for its admission to be committed.
+const admissionTimeout = 15 * time.Second
 
-// admitted makes a new device known to the whole cluster before it gets its certificate.
-func (s *Replica) admitted(ctx context.Context, a enrol.Admission) error {
+// admitDevice records a new device and waits for the commit, so that the whole cluster knows it before it gets its certificate.
+func (r *Replica) admitDevice(ctx context.Context, a enrol.Admission) error {
 	if a.Renewal {
 		return nil
 	}
@@ -34,34 +34,34 @@ func (s *Replica) admitted(ctx context.Context, a enrol.Admission) error {
 	if a.Role == enrol.Node && a.PersonName == "" {
 		facts.Person = record.ID{}
 	}
-	if s.Desk.IsInactive(facts.Person) {
-		return inactiveInvitee("program.admitted")
+	if r.Desk.IsInactive(facts.Person) {
+		return errInactiveInvitee("program.admitted")
 	}
-	edit, err := s.Desk.Cluster().Admit(ctx, facts, a.PersonName, s.Tables.For(identity.Person).Len() == 0)
+	edit, err := r.Desk.Cluster().Admit(ctx, facts, a.PersonName, r.Tables.For(identity.Person).Len() == 0)
 	if fault.Is(err, fault.Conflict) {
 		return fault.Wrap(err, enrol.InviteUsed, "program.admitted", fault.SentenceOf(err))
 	}
 	if err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(ctx, admissionTime)
+	ctx, cancel := context.WithTimeout(ctx, admissionTimeout)
 	defer cancel()
-	if err := s.AwaitCommit(ctx, edit); err != nil {
+	if err := r.AwaitCommit(ctx, edit); err != nil {
 		return err
 	}
-	return s.AwaitInviteUse(ctx, facts.Invite, a.Device)
+	return r.AwaitInviteUse(ctx, facts.Invite, a.Device)
 }
 
-func inactiveInvitee(op string) error {
+func errInactiveInvitee(op string) error {
 	return fault.New(desk.PersonInactive, op, "No device can be enrolled for an inactive person. Reactivate the person first.")
 }
 
-// AwaitInviteUse waits until the cluster has agreed which device an invite admitted, and fails when that is another one than this: at another node, which had a copy
-// of the list of invites. What a device tried before may be undecided still.
-func (s *Replica) AwaitInviteUse(ctx context.Context, invite record.ID, device record.DeviceID) error {
+// AwaitInviteUse waits until it is committed which device an invite admitted. It fails if that is another device, which happens when a
+// second node had a copy of the invite ledger. An earlier attempt of the same device may still be undecided.
+func (r *Replica) AwaitInviteUse(ctx context.Context, invite record.ID, device record.DeviceID) error {
 	const op = "program.admitted"
-	err := storewatch.Until(ctx, s.Store, func() (bool, error) {
-		used, err := s.Store.Committed(invite)
+	err := storewatch.Until(ctx, r.Store, func() (bool, error) {
+		used, err := r.Store.Committed(invite)
 		if err == nil && used != nil && used.Shown(identity.FieldDevice).AsText() != device.String() {
 			err = fault.New(enrol.InviteUsed, op, "This invite was used by another device. Each invite admits one device; ask for a new one.")
 		}
@@ -78,29 +78,29 @@ func (s *Replica) AwaitInviteUse(ctx context.Context, invite record.ID, device r
 	return err
 }
 
-// claimPerson lets a device be a person's whose id nobody has yet.
-func (s *Replica) claimPerson(_ context.Context, person record.ID, device record.DeviceID) bool {
-	state, err := s.Store.View(person)
+// mayClaimPerson reports whether a device may enrol under a person id: the id is unused, or it is that device's person already.
+func (r *Replica) mayClaimPerson(_ context.Context, person record.ID, device record.DeviceID) bool {
+	state, err := r.Store.View(person)
 	if err != nil {
 		return false
 	}
 	if state == nil {
 		return true
 	}
-	known, err := s.Store.View(identity.DeviceRecord(device))
+	known, err := r.Store.View(identity.DeviceRecord(device))
 	return err == nil && known != nil && known.Shown(identity.FieldPerson).AsRef() == person
 }
 
-// alike names the people here who have a name like this, but for one of them.
-func (s *Replica) alike(name string, but record.ID) []string {
+// similarNames returns the names of people that resemble name, leaving out the person with the id but.
+func (r *Replica) similarNames(name string, except record.ID) []string {
 	var names []string
 	for offset, total := 0, 1; offset < total; {
-		page, err := s.Tables.For(identity.Person).List(query.Request{Order: query.OrderTitle, Offset: offset, Limit: limit.PageRowsMax})
+		page, err := r.Tables.For(identity.Person).List(query.Request{Order: query.OrderTitle, Offset: offset, Limit: limit.PageRowsMax})
 		if err != nil || len(page.Rows) == 0 {
 			return names
 		}
 		for i := range page.Rows {
-			if row := &page.Rows[i]; row.ID != but && identity.Alike(row.Title, name) {
+			if row := &page.Rows[i]; row.ID != except && identity.Alike(row.Title, name) {
 				names = append(names, row.Title)
 			}
 		}
@@ -109,33 +109,33 @@ func (s *Replica) alike(name string, but record.ID) []string {
 	return names
 }
 
-// Invite makes an invite for one device.
-func (sh Admin) Invite(ctx context.Context, wish api.InviteWish) (api.Invite, error) {
+// Invite creates an invite for one device.
+func (s Admin) Invite(ctx context.Context, request api.InviteWish) (api.Invite, error) {
 	const op = "program.Invite"
-	if sh.issuer == nil {
+	if s.issuer == nil {
 		return api.Invite{}, fault.New(fault.Forbidden, op, "This device cannot invite others: only a sync node can. Make the invite there.")
 	}
-	if err := sh.mayInvite(op); err != nil {
+	if err := s.checkMayInvite(op); err != nil {
 		return api.Invite{}, err
 	}
-	actor := sh.replica.operator()
-	asked := enrol.InviteWish{
+	actor := s.replica.operator()
+	requested := enrol.InviteWish{
 		Site: cmp.Or(
-			wish.Site,
+			request.Site,
 			actor.Site,
-		), Role: enrol.Role(wish.Role), Addresses: sh.Addresses(), IssuedBy: actor.Person, ValidFor: time.Duration(wish.Hours) * time.Hour,
+		), Role: enrol.Role(request.Role), Addresses: s.Addresses(), IssuedBy: actor.Person, ValidFor: time.Duration(request.Hours) * time.Hour,
 	}
-	if wish.Person != "" {
-		id, err := parseID(wish.Person)
+	if request.Person != "" {
+		id, err := parseID(request.Person)
 		if err != nil {
 			return api.Invite{}, err
 		}
-		if sh.replica.Desk.IsInactive(id) {
-			return api.Invite{}, inactiveInvitee(op)
+		if s.replica.Desk.IsInactive(id) {
+			return api.Invite{}, errInactiveInvitee(op)
 		}
-		asked.Person = id
+		requested.Person = id
 	}
-	invite, err := sh.issuer.Invite(ctx, asked)
+	invite, err := s.issuer.Invite(ctx, requested)
 	if err != nil {
 		return api.Invite{}, err
 	}
@@ -154,36 +154,37 @@ func (sh Admin) Invite(ctx context.Context, wish api.InviteWish) (api.Invite, er
 	}, nil
 }
 
-func (sh Admin) mayInvite(op string) error {
-	person := sh.replica.operator().Person
+// checkMayInvite fails with fault.Forbidden unless the operator may invite devices.
+func (s Admin) checkMayInvite(op string) error {
+	person := s.replica.operator().Person
 	if person == (record.ID{}) {
 		return nil
 	}
-	if may, err := sh.replica.Desk.May(person, []string{policy.DeviceInvite}); err != nil || !may[policy.DeviceInvite] {
+	if may, err := s.replica.Desk.May(person, []string{policy.DeviceInvite}); err != nil || !may[policy.DeviceInvite] {
 		return fault.New(fault.Forbidden, op, "Your roles do not allow you to invite devices. Ask an administrator of your site.")
 	}
 	return nil
 }
 
-// WithdrawInvite takes back an invite that this device made and nobody has used.
-func (sh Admin) WithdrawInvite(ctx context.Context, id string) error {
+// WithdrawInvite withdraws an unused invite that this device created.
+func (s Admin) WithdrawInvite(ctx context.Context, id string) error {
 	const op = "program.WithdrawInvite"
 	raw, err := hex.DecodeString(id)
-	if err != nil || len(raw) != len(enrol.InviteID{}) || sh.ledger == nil {
+	if err != nil || len(raw) != len(enrol.InviteID{}) || s.ledger == nil {
 		return fault.New(enrol.InviteUnknown, op, "This device made no such invite. Take it back where it was made.")
 	}
-	if err := sh.mayInvite(op); err != nil {
+	if err := s.checkMayInvite(op); err != nil {
 		return err
 	}
-	return sh.ledger.Withdraw(ctx, enrol.InviteID(raw))
+	return s.ledger.Withdraw(ctx, enrol.InviteID(raw))
 }
 
-// Invites gives the invites that this device made and did not take back, newest first.
-func (sh Admin) Invites(ctx context.Context) ([]api.Invite, error) {
-	if sh.ledger == nil {
+// Invites returns the invites that this device created and has not withdrawn, newest first.
+func (s Admin) Invites(ctx context.Context) ([]api.Invite, error) {
+	if s.ledger == nil {
 		return []api.Invite{}, nil
 	}
-	issued, err := sh.ledger.List(ctx)
+	issued, err := s.ledger.List(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -192,7 +193,7 @@ func (sh Admin) Invites(ctx context.Context) ([]api.Invite, error) {
 		if i.Withdrawn {
 			continue
 		}
-		view := api.Invite{ID: hex.EncodeToString(i.ID[:]), Person: sh.replica.PersonRef(i.Person), Role: string(i.Role), Expires: i.Expires, Addresses: []string{}}
+		view := api.Invite{ID: hex.EncodeToString(i.ID[:]), Person: s.replica.PersonRef(i.Person), Role: string(i.Role), Expires: i.Expires, Addresses: []string{}}
 		if !i.UsedAt.IsZero() {
 			view.Used = &i.UsedAt
 		}

@@ -12,33 +12,33 @@ import (
 	"holdfast/backend/engine/store"
 )
 
-// History writes the agreed history of every space of this device, so that it can be verified without it. What is not agreed yet is left out.
-// It fails with store.Trimmed when this device no longer keeps every step.
-func (s *Replica) History(ctx context.Context, w io.Writer) error {
+// History exports the committed history of every space on this device, in a form that can be verified without the device. Tentative
+// edits are left out. It fails with store.Trimmed if this device no longer keeps every commit.
+func (r *Replica) History(ctx context.Context, w io.Writer) error {
 	out := bufio.NewWriterSize(w, 1<<16)
-	head := audit.Head{Cluster: s.Trust.Membership().Cluster.String(), Made: s.wall().UTC()}
+	head := audit.Head{Cluster: r.Trust.Membership().Cluster.String(), Made: r.wall().UTC()}
 	file, err := audit.NewWriter(out, head)
 	if err != nil {
 		return err
 	}
-	h := historian{replica: s, file: file, introduced: map[record.DeviceID]bool{}}
-	for _, f := range s.Store.Frontiers() {
-		if err := h.space(ctx, f); err != nil {
+	h := historyWriter{replica: r, file: file, written: map[record.DeviceID]bool{}}
+	for _, f := range r.Store.Frontiers() {
+		if err := h.writeSpace(ctx, f); err != nil {
 			return err
 		}
 	}
 	return out.Flush()
 }
 
-// historian writes one history.
-type historian struct {
-	replica    *Replica
-	file       *audit.Writer
-	introduced map[record.DeviceID]bool
+// historyWriter writes one audit export.
+type historyWriter struct {
+	replica *Replica
+	file    *audit.Writer
+	written map[record.DeviceID]bool
 }
 
-// space writes a space up to f.
-func (h *historian) space(ctx context.Context, f record.Frontier) error {
+// writeSpace writes the commits of a space up to the frontier f.
+func (h *historyWriter) writeSpace(ctx context.Context, f record.Frontier) error {
 	for next := uint64(1); next <= f.Commit; {
 		if err := ctx.Err(); err != nil {
 			return err
@@ -59,7 +59,7 @@ func (h *historian) space(ctx context.Context, f record.Frontier) error {
 			if next > f.Commit {
 				break
 			}
-			if err := h.commit(f.Space, next, &commits[i]); err != nil {
+			if err := h.writeCommit(f.Space, next, &commits[i]); err != nil {
 				return err
 			}
 			next++
@@ -68,12 +68,12 @@ func (h *historian) space(ctx context.Context, f record.Frontier) error {
 	return h.file.End(f)
 }
 
-func (h *historian) commit(space record.Space, number uint64, c *store.Commit) error {
+func (h *historyWriter) writeCommit(space record.Space, number uint64, c *store.Commit) error {
 	edit, err := record.Open(c.Sealed)
 	if err != nil {
 		return err
 	}
-	if err := h.introduce(edit.ID.Device); err != nil {
+	if err := h.writeDevice(edit.ID.Device); err != nil {
 		return err
 	}
 	if c.Redacted && c.After == (record.Hash{}) {
@@ -91,16 +91,17 @@ func (h *historian) commit(space record.Space, number uint64, c *store.Commit) e
 	}, c.After)
 }
 
-// introduce writes an author before its first edit. One whose key this device does not know is left out: the verification will say so.
-func (h *historian) introduce(device record.DeviceID) error {
+// writeDevice writes a device's name and key before its first edit. A device whose key is unknown here is left out, which the
+// verification reports.
+func (h *historyWriter) writeDevice(device record.DeviceID) error {
 	key := h.replica.Roster.KeyOf(device)
-	if h.introduced[device] || key == nil {
+	if h.written[device] || key == nil {
 		return nil
 	}
-	h.introduced[device] = true
+	h.written[device] = true
 	row, _ := h.replica.Tables.Row(record.ID(device))
 	return h.file.Device(audit.Device{ID: device.String(), Name: row.Title, Key: key})
 }
 
-// Signer gives this device.
-func (s *Replica) Signer() audit.Signer { return s.device }
+// Signer returns this device, which signs audit exports.
+func (r *Replica) Signer() audit.Signer { return r.device }

@@ -12,20 +12,20 @@ import (
 	"holdfast/sync/backup"
 )
 
-// lastBackupName is where the newest proven backup of this device is remembered among the store's named values.
-const lastBackupName = "backup/last"
+// lastBackupKey is the metadata key of this device's newest verified backup.
+const lastBackupKey = "backup/last"
 
-// Backup writes everything that this device holds into a file, encrypted to the recovery key, and proves it by restoring it.
-func (sh Admin) Backup(ctx context.Context, file string) (api.Backup, error) {
+// Backup writes everything that this device holds to a file, encrypted to the recovery key, and verifies the file by restoring it.
+func (s Admin) Backup(ctx context.Context, file string) (api.Backup, error) {
 	const op = "program.Backup"
-	s := sh.replica
-	if err := sh.mayManage(op); err != nil {
+	replica := s.replica
+	if err := s.checkMayManage(op); err != nil {
 		return api.Backup{}, err
 	}
 	if !filepath.IsAbs(file) {
 		return api.Backup{}, fault.New(fault.Invalid, op, "The backup needs a whole path, such as /mnt/backup/holdfast.age.")
 	}
-	recipient, err := desk.BackupRecipient(s.Store)
+	recipient, err := desk.BackupRecipient(replica.Store)
 	if err != nil {
 		return api.Backup{}, err
 	}
@@ -36,16 +36,16 @@ func (sh Admin) Backup(ctx context.Context, file string) (api.Backup, error) {
 			"Backups are encrypted to the cluster's recovery key, and none was made yet. Make one with holdfast recovery-key, on a node.",
 		)
 	}
-	if !sh.backing.TryLock() {
+	if !s.backupMu.TryLock() {
 		return api.Backup{}, fault.New(fault.Unavailable, op, "A backup is being made already. Wait until it is done.")
 	}
-	defer sh.backing.Unlock()
-	membership, now := s.Trust.Membership(), s.wall().UTC()
+	defer s.backupMu.Unlock()
+	membership, now := replica.Trust.Membership(), replica.wall().UTC()
 	made, err := backup.Make(ctx, backup.Making{
-		Store: s.Store, Recipient: recipient, File: file, Scratch: s.folder.Path(BackupTrialFolder),
+		Store: replica.Store, Recipient: recipient, File: file, Scratch: replica.folder.Path(BackupTrialFolder),
 		Head: backup.Head{
-			Cluster: membership.Cluster.String(), ClusterName: membership.ClusterName, Authority: membership.Authority, Site: s.Actor().Site, Person: s.Actor().Person,
-			Made: now.Unix(), Statements: s.Book.Statements(),
+			Cluster: membership.Cluster.String(), ClusterName: membership.ClusterName, Authority: membership.Authority, Site: replica.Actor().Site, Person: replica.Actor().Person,
+			Made: now.Unix(), Statements: replica.Book.Statements(),
 		},
 	})
 	if err != nil {
@@ -57,19 +57,19 @@ func (sh Admin) Backup(ctx context.Context, file string) (api.Backup, error) {
 	if err != nil {
 		return api.Backup{}, err
 	}
-	if err := s.Store.SetMeta(ctx, lastBackupName, raw); err != nil {
+	if err := replica.Store.SetMeta(ctx, lastBackupKey, raw); err != nil {
 		return view, err
 	}
-	sh.try(ctx, "how far the backup goes could not be told to the others; the next one tells", s.Desk.Cluster().AnnounceBackup(ctx, s.Maintainer(), made.Head.Frontiers))
+	s.warnOnError(ctx, "how far the backup goes could not be told to the others; the next one tells", replica.Desk.Cluster().AnnounceBackup(ctx, replica.Maintainer(), made.Head.Frontiers))
 	return view, nil
 }
 
-// BackupTrialFolder is the folder in which a backup is restored to prove it.
+// BackupTrialFolder is the folder in which a backup is restored to verify it.
 const BackupTrialFolder = "backup-trial"
 
-// lastBackup gives the newest proven backup of this device, or nil.
-func (sh Admin) lastBackup() *api.Backup {
-	raw, err := sh.replica.Store.Meta(lastBackupName)
+// lastBackup returns this device's newest verified backup, or nil.
+func (s Admin) lastBackup() *api.Backup {
+	raw, err := s.replica.Store.Meta(lastBackupKey)
 	if err != nil || raw == nil {
 		return nil
 	}

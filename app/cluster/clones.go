@@ -12,17 +12,17 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// copiesTold names the note of how many edits that lost their ids were told of.
-const copiesTold = "copies/told"
+// clonesReportedKey is the metadata key of the number of quarantined edits that were reported already.
+const clonesReportedKey = "copies/told"
 
-// tellCopies notes on a device's record that two copies of it wrote under one id, as soon as this replica holds what both wrote. So the administrators learn of
-// it wherever they work: often the copy is the only one that ever sees it.
-func (s *Replica) tellCopies(ctx context.Context) error {
-	count := s.Store.SetAside()
-	if told, err := storewatch.Progress(s.Store, copiesTold); err != nil || told >= count {
+// reportClones marks a device's record once this replica holds edits that two copies of the device wrote under the same id. Often only
+// the copy notices, and the mark lets administrators see it everywhere.
+func (r *Replica) reportClones(ctx context.Context) error {
+	count := r.Store.SetAside()
+	if reported, err := storewatch.Progress(r.Store, clonesReportedKey); err != nil || reported >= count {
 		return err
 	}
-	aside, err := s.Store.Quarantine(ctx)
+	aside, err := r.Store.Quarantine(ctx)
 	if err != nil {
 		return err
 	}
@@ -33,53 +33,53 @@ func (s *Replica) tellCopies(ctx context.Context) error {
 			continue
 		}
 		seen[device] = true
-		state, err := s.Store.View(identity.DeviceRecord(device))
+		state, err := r.Store.View(identity.DeviceRecord(device))
 		if err != nil {
 			return err
 		}
 		if state == nil || state.Shown(identity.FieldCopied).AsFlag() {
 			continue
 		}
-		_, err = s.Desk.Change(ctx, s.Maintainer(), desk.Intent{Record: state.ID, Action: "note_copy", Mutations: []record.Mutation{{
+		_, err = r.Desk.Change(ctx, r.Maintainer(), desk.Intent{Record: state.ID, Action: "note_copy", Mutations: []record.Mutation{{
 			Op: record.OpSet, Field: identity.FieldCopied, Value: record.Flag(true), Seen: state.SeenIn(identity.FieldCopied),
 		}}})
 		if err != nil {
 			return err
 		}
 	}
-	return storewatch.SetProgress(ctx, s.Store, copiesTold, count)
+	return storewatch.SetProgress(ctx, r.Store, clonesReportedKey, count)
 }
 
-// copies says of which devices there are two copies: to who may shut devices out of all, to everybody of this one.
-func (sh Admin) copies() ([]api.Check, error) {
-	s, everywhere := sh.replica, true
-	if person := s.Actor().Person; person != (record.ID{}) {
-		may, err := s.Desk.May(person, []string{policy.DeviceRevoke})
+// cloneChecks returns a warning for each cloned device. People who may not revoke devices are warned only about this one.
+func (s Admin) cloneChecks() ([]api.Check, error) {
+	replica, everywhere := s.replica, true
+	if person := replica.Actor().Person; person != (record.ID{}) {
+		may, err := replica.Desk.May(person, []string{policy.DeviceRevoke})
 		if err != nil {
 			return nil, err
 		}
 		everywhere = may[policy.DeviceRevoke]
 	}
-	rows, err := s.everyDevice()
+	rows, err := replica.deviceRows()
 	if err != nil {
 		return nil, err
 	}
 	var checks []api.Check
 	for _, row := range rows {
-		mine := record.DeviceID(row.ID) == s.device.ID()
-		state, err := s.Store.View(row.ID)
+		mine := record.DeviceID(row.ID) == replica.device.ID()
+		state, err := replica.Store.View(row.ID)
 		switch {
 		case err != nil:
 			return nil, err
 		case !mine && !everywhere, state == nil, !state.Shown(identity.FieldCopied).AsFlag(), len(state.Shown(identity.FieldRevoked)) > 0:
 		default:
-			checks = append(checks, copyCheck(&row, mine))
+			checks = append(checks, cloneCheck(&row, mine))
 		}
 	}
 	return checks, nil
 }
 
-func copyCheck(device *query.Row, mine bool) api.Check {
+func cloneCheck(device *query.Row, mine bool) api.Check {
 	if mine {
 		return api.Check{
 			Name:     "copied",

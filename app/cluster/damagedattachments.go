@@ -2,14 +2,14 @@ package cluster
 
 import "holdfast/app/api"
 
-// checkDamagedAttachments is the name of the check that damagedAttachments gives.
+// checkDamagedAttachments names the health check for damaged attachments.
 const checkDamagedAttachments = "damaged_attachments"
 
-// damagedAttachments reports attachments that failed their check and that no other device has replaced yet.
-func (s *Replica) damagedAttachments() []api.Check {
-	count, err := s.Store.Blobs().Damaged()
+// damagedAttachmentChecks reports attachments that failed their check and that no other device has replaced yet.
+func (r *Replica) damagedAttachmentChecks() []api.Check {
+	count, err := r.Store.Blobs().Damaged()
 	if err != nil {
-		s.log.Warn("damaged attachments could not be counted", "error", err)
+		r.log.Warn("damaged attachments could not be counted", "error", err)
 	}
 	if count == 0 {
 		return nil

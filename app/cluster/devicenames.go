@@ -12,10 +12,11 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Rename says what people call a device from now on. Its certificate keeps the name that it was enrolled with; shown is that of the record.
-func (sh Admin) Rename(ctx context.Context, id, name string) error {
+// Rename changes the name in a device's record, which is the name that is shown. Its certificate keeps the name that it was enrolled
+// with.
+func (s Admin) Rename(ctx context.Context, id, name string) error {
 	const op = "program.Rename"
-	if err := sh.mayManage(op); err != nil {
+	if err := s.checkMayManage(op); err != nil {
 		return err
 	}
 	device, err := record.ParseDevice(id)
@@ -28,7 +29,7 @@ func (sh Admin) Rename(ctx context.Context, id, name string) error {
 	if name == "" {
 		return fault.New(fault.Invalid, op, "A device needs a name.")
 	}
-	state, err := sh.replica.Store.View(identity.DeviceRecord(device))
+	state, err := s.replica.Store.View(identity.DeviceRecord(device))
 	if err != nil {
 		return err
 	}
@@ -38,13 +39,13 @@ func (sh Admin) Rename(ctx context.Context, id, name string) error {
 	if state.Shown(identity.FieldTitle).AsText() == name {
 		return nil
 	}
-	_, err = sh.replica.Desk.Change(ctx, sh.replica.operator(), desk.Intent{Record: state.ID, Action: "rename", Mutations: []record.Mutation{{
+	_, err = s.replica.Desk.Change(ctx, s.replica.operator(), desk.Intent{Record: state.ID, Action: "rename", Mutations: []record.Mutation{{
 		Op: record.OpSet, Field: identity.FieldTitle, Value: record.Text(name), Seen: state.SeenIn(identity.FieldTitle),
 	}}})
 	return err
 }
 
-// ParseDeviceName gives the name that a person typed for a device, without the blanks around it.
+// ParseDeviceName trims a device name that a person typed. It fails with fault.Invalid if the name is too long.
 func ParseDeviceName(typed string) (string, error) {
 	name := strings.TrimSpace(typed)
 	if len(name) > limit.NameBytesMax {
@@ -53,6 +54,7 @@ func ParseDeviceName(typed string) (string, error) {
 	return name, nil
 }
 
+// DefaultDeviceName returns the computer's host name, or a placeholder if it has none.
 func DefaultDeviceName() string {
 	name, err := os.Hostname()
 	if err != nil || name == "" {

@@ -15,15 +15,15 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Devices gives all devices of the cluster, by name.
-func (sh Admin) Devices(context.Context) ([]api.Device, error) {
-	rows, err := sh.replica.everyDevice()
+// Devices returns all devices of the cluster, sorted by name.
+func (s Admin) Devices(context.Context) ([]api.Device, error) {
+	rows, err := s.replica.deviceRows()
 	if err != nil {
 		return nil, err
 	}
-	devices, behind := make([]api.Device, 0, len(rows)), sh.replica.leftBehind()
+	devices, behind := make([]api.Device, 0, len(rows)), s.replica.leftBehindGenerations()
 	for _, row := range rows {
-		state, err := sh.replica.Store.View(row.ID)
+		state, err := s.replica.Store.View(row.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -31,8 +31,8 @@ func (sh Admin) Devices(context.Context) ([]api.Device, error) {
 			NamedID: api.NamedID{ID: record.DeviceID(row.ID).String(), Name: row.Title}, Role: state.Shown(identity.FieldRole).AsText(),
 			Site: state.Shown(identity.FieldSite).AsText(), Enrolled: row.Created.Time(), Revoked: state.Shown(identity.FieldRevoked).AsText(),
 			ShutOut: state.Shown(identity.FieldShutOut).AsText(), Wipe: state.Shown(identity.FieldWipe).AsFlag(), Copied: state.Shown(identity.FieldCopied).AsFlag(),
-			Person: sh.replica.PersonRef(state.Shown(identity.FieldPerson).AsRef()), LastSeen: sh.lastSeen(record.DeviceID(row.ID)),
-			LeftBehind: behind[record.DeviceID(row.ID)], ClockOff: int(state.Shown(identity.FieldClockOff).AsInteger()), Version: sh.versionOf(state),
+			Person: s.replica.PersonRef(state.Shown(identity.FieldPerson).AsRef()), LastSeen: s.lastSeen(record.DeviceID(row.ID)),
+			LeftBehind: behind[record.DeviceID(row.ID)], ClockOff: int(state.Shown(identity.FieldClockOff).AsInteger()), Version: s.versionOf(state),
 		}
 		device.Sites = []string{}
 		for _, element := range state.Fields[identity.FieldSites].Elements {
@@ -43,11 +43,11 @@ func (sh Admin) Devices(context.Context) ([]api.Device, error) {
 	return devices, nil
 }
 
-// everyDevice gives the rows of all devices of the cluster, by name.
-func (s *Replica) everyDevice() ([]query.Row, error) {
+// deviceRows returns the list rows of all devices of the cluster, sorted by name.
+func (r *Replica) deviceRows() ([]query.Row, error) {
 	var all []query.Row
 	for {
-		page, err := s.Tables.For(identity.Device).List(query.Request{Order: query.OrderTitle, Offset: len(all), Limit: limit.PageRowsMax})
+		page, err := r.Tables.For(identity.Device).List(query.Request{Order: query.OrderTitle, Offset: len(all), Limit: limit.PageRowsMax})
 		if err != nil {
 			return nil, err
 		}
@@ -58,17 +58,18 @@ func (s *Replica) everyDevice() ([]query.Row, error) {
 	}
 }
 
-func (s *Replica) PersonRef(id record.ID) *api.Ref {
+// PersonRef returns an API reference to a person, or nil for the zero id.
+func (r *Replica) PersonRef(id record.ID) *api.Ref {
 	if id == (record.ID{}) {
 		return nil
 	}
-	row, _ := s.Tables.Row(id)
+	row, _ := r.Tables.Row(id)
 	return &api.Ref{ID: id.String(), Title: row.Title, Kind: identity.Person}
 }
 
-// lastSeen gives when a device was last in touch with this one, or nil.
-func (sh Admin) lastSeen(device record.DeviceID) *time.Time {
-	peers := sh.Status().Peers
+// lastSeen returns when a device last synced with this one, or nil.
+func (s Admin) lastSeen(device record.DeviceID) *time.Time {
+	peers := s.Status().Peers
 	at := slices.IndexFunc(peers, func(p api.Peer) bool { return p.Device == device.String() })
 	if at < 0 {
 		return nil
@@ -76,42 +77,42 @@ func (sh Admin) lastSeen(device record.DeviceID) *time.Time {
 	return peers[at].LastExchange
 }
 
-// ShutOut shuts a device out of the cluster, from when that is agreed.
-func (sh Admin) ShutOut(ctx context.Context, id string, wish api.ShutOutWish) error {
+// ShutOut revokes a device. It takes effect when the edit is committed.
+func (s Admin) ShutOut(ctx context.Context, id string, request api.ShutOutWish) error {
 	const op = "program.ShutOut"
 	device, err := record.ParseDevice(id)
 	if err != nil {
 		return err
 	}
-	if device == sh.replica.Trust.Identity().Device {
+	if device == s.replica.Trust.Identity().Device {
 		return fault.New(fault.Invalid, op, "This is the device that you work on. Shut it out from another one.")
 	}
-	if err := sh.mayShutOut(op); err != nil {
+	if err := s.checkMayRevoke(op); err != nil {
 		return err
 	}
-	return sh.replica.Desk.Cluster().Revoke(ctx, sh.replica.operator(), device, desk.Revocation{Why: wish.Why, As: wish.As, Wipe: wish.Wipe})
+	return s.replica.Desk.Cluster().Revoke(ctx, s.replica.operator(), device, desk.Revocation{Why: request.Why, As: request.As, Wipe: request.Wipe})
 }
 
-// LetIn lets a device that was shut out take part again, from when that is agreed.
-func (sh Admin) LetIn(ctx context.Context, id string) error {
+// LetIn reinstates a revoked device. It takes effect when the edit is committed.
+func (s Admin) LetIn(ctx context.Context, id string) error {
 	const op = "program.LetIn"
 	device, err := record.ParseDevice(id)
 	if err != nil {
 		return err
 	}
-	if err := sh.mayShutOut(op); err != nil {
+	if err := s.checkMayRevoke(op); err != nil {
 		return err
 	}
-	return sh.replica.Desk.Cluster().LetIn(ctx, sh.replica.operator(), device)
+	return s.replica.Desk.Cluster().LetIn(ctx, s.replica.operator(), device)
 }
 
-// mayShutOut checks that the person of this device may say which devices take part. Nobody in particular works on a node, and may.
-func (sh Admin) mayShutOut(op string) error {
-	person := sh.replica.operator().Person
+// checkMayRevoke fails with fault.Forbidden unless the operator may revoke devices. A node that belongs to no person always may.
+func (s Admin) checkMayRevoke(op string) error {
+	person := s.replica.operator().Person
 	if person == (record.ID{}) {
 		return nil
 	}
-	may, err := sh.replica.Desk.May(person, []string{policy.DeviceRevoke})
+	may, err := s.replica.Desk.May(person, []string{policy.DeviceRevoke})
 	if err == nil && !may[policy.DeviceRevoke] {
 		err = fault.New(fault.Forbidden, op, "Your roles do not allow you to shut devices out, or to let them in again. Ask an administrator of your site.")
 	}

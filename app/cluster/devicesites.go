@@ -14,56 +14,57 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// sitesMax is how many sites a device may be for: its certificate names them all.
-const sitesMax = 8
+// maxSitesPerDevice limits a device's sites, because its certificate names them all.
+const maxSitesPerDevice = 8
 
-// SetSites says for which sites a device is. The device itself hears of it, gets a certificate for them and joins and leaves what it has to, without a restart.
-func (sh Admin) SetSites(ctx context.Context, id string, wish api.SitesWish) error {
+// SetSites assigns a device to sites. When the edit reaches the device, it renews its certificate and joins or leaves spaces without a
+// restart.
+func (s Admin) SetSites(ctx context.Context, id string, request api.SitesWish) error {
 	const op = "program.SetSites"
-	if err := sh.mayManage(op); err != nil {
+	if err := s.checkMayManage(op); err != nil {
 		return err
 	}
 	device, err := record.ParseDevice(id)
 	if err != nil {
 		return err
 	}
-	state, err := sh.replica.Store.View(identity.DeviceRecord(device))
+	state, err := s.replica.Store.View(identity.DeviceRecord(device))
 	if err != nil {
 		return err
 	}
 	if state == nil || state.Kind != identity.Device {
 		return fault.New(fault.NotFound, op, "This device is not known here.")
 	}
-	site, further := strings.TrimSpace(wish.Site), []string{}
-	for _, code := range wish.Sites {
+	site, further := strings.TrimSpace(request.Site), []string{}
+	for _, code := range request.Sites {
 		if code = strings.TrimSpace(code); code != site && !slices.Contains(further, code) {
 			further = append(further, code)
 		}
 	}
 	for _, code := range append([]string{site}, further...) {
-		if !siteCode(code) {
+		if !isSiteCode(code) {
 			return fault.Newf(fault.Invalid, op, "%q is not the code of a site. Use letters and digits, such as LYO.", code)
 		}
 	}
-	if len(further)+1 > sitesMax {
-		return fault.Newf(fault.Invalid, op, "A device is for at most %d sites.", sitesMax)
+	if len(further)+1 > maxSitesPerDevice {
+		return fault.Newf(fault.Invalid, op, "A device is for at most %d sites.", maxSitesPerDevice)
 	}
 	mutations := siteMutations(state, site, further)
 	if len(mutations) == 0 {
 		return nil
 	}
-	_, err = sh.replica.Desk.Change(ctx, sh.replica.operator(), desk.Intent{Record: state.ID, Action: "set_sites", Mutations: mutations})
+	_, err = s.replica.Desk.Change(ctx, s.replica.operator(), desk.Intent{Record: state.ID, Action: "set_sites", Mutations: mutations})
 	return err
 }
 
-// siteCode reports whether a text can be a site's code.
-func siteCode(code string) bool {
+// isSiteCode reports whether a text can be a site's code.
+func isSiteCode(code string) bool {
 	return code != "" && len(code) <= 32 && !strings.ContainsFunc(code, func(r rune) bool {
 		return (r < 'A' || r > 'Z') && (r < 'a' || r > 'z') && (r < '0' || r > '9') && r != '-' && r != '_'
 	})
 }
 
-// siteMutations gives what has to change of a device's record.
+// siteMutations returns the mutations that give a device's record the main site and the further sites.
 func siteMutations(state *record.State, site string, further []string) []record.Mutation {
 	var mutations []record.Mutation
 	if state.Shown(identity.FieldSite).AsText() != site {
@@ -88,10 +89,10 @@ func siteMutations(state *record.State, site string, further []string) []record.
 	return mutations
 }
 
-// SetAddress says where a node of the group is reached from now on. Only the leader can tell the group; the record tells everybody else.
-func (sh Admin) SetAddress(ctx context.Context, id, address string) error {
+// SetAddress changes the address of a Raft member. Only the leader can change it in Raft; the device record tells everybody else.
+func (s Admin) SetAddress(ctx context.Context, id, address string) error {
 	const op = "program.SetAddress"
-	device, err := sh.change(op, id)
+	device, err := s.authorizeMemberChange(op, id)
 	if err != nil {
 		return err
 	}
@@ -99,27 +100,27 @@ func (sh Admin) SetAddress(ctx context.Context, id, address string) error {
 	if number, wrong := strconv.ParseUint(port, 10, 16); err != nil || wrong != nil || number == 0 || host == "" {
 		return fault.Newf(fault.Invalid, op, "%q is not an address. Write host and port, such as node2.example.org:7420.", address)
 	}
-	members, err := sh.node.Members()
+	members, err := s.node.Members()
 	if err != nil {
 		return err
 	}
-	member, in := find(members, device)
+	member, in := findMember(members, device)
 	if !in {
 		return fault.New(fault.NotFound, op, "This device is not a member of the group.")
 	}
 	if member.Self {
 		return fault.New(fault.Invalid, op, "This is the node that you ask. It says itself where it is reached: start it with --listen or --advertise.")
 	}
-	sh.group.Lock() // a node that is out of the group between two addresses is not taken in again at the old one
-	defer sh.group.Unlock()
-	if err := sh.node.Join(ctx, device, address); err != nil {
+	s.membershipMu.Lock() // so that a node that is briefly removed is not added again at its old address
+	defer s.membershipMu.Unlock()
+	if err := s.node.Join(ctx, device, address); err != nil {
 		return err
 	}
-	state, err := sh.replica.Store.View(identity.DeviceRecord(device))
+	state, err := s.replica.Store.View(identity.DeviceRecord(device))
 	if err != nil || state == nil || state.Shown(identity.FieldAddress).AsText() == address {
 		return err
 	}
-	_, err = sh.replica.Desk.Change(ctx, sh.replica.operator(), desk.Intent{Record: state.ID, Action: "set_address", Mutations: []record.Mutation{{
+	_, err = s.replica.Desk.Change(ctx, s.replica.operator(), desk.Intent{Record: state.ID, Action: "set_address", Mutations: []record.Mutation{{
 		Op: record.OpSet, Field: identity.FieldAddress, Value: record.Text(address), Seen: state.SeenIn(identity.FieldAddress),
 	}}})
 	return err

@@ -10,34 +10,34 @@ import (
 	"holdfast/sync/discovery"
 )
 
-// keepNearby looks for devices of the site on the local network for as long as the settings let it and there are any: it asks while no node is reached, and
-// answers those who ask.
-func (sh *Service) keepNearby(life context.Context) {
-	moves, done := sh.syncer.Changes()
+// runDiscovery runs discovery on the local network while the settings allow it and the cluster has other devices. It answers other
+// devices, and asks for them while no node is reachable.
+func (s *Service) runDiscovery(life context.Context) {
+	moves, done := s.syncer.Changes()
 	defer done()
-	chosen, forget := sh.config.Prefs.Changes()
+	chosen, forget := s.config.Prefs.Changes()
 	defer forget()
 	var running *discovery.Nearby
 	stop := func() {
 		if running != nil {
-			sh.try(life, "looking for devices nearby did not end in good order", running.Close())
+			s.warnOnError(life, "looking for devices nearby did not end in good order", running.Close())
 			running = nil
 		}
 	}
 	defer stop()
 	for tried := false; ; {
-		switch on := sh.config.Prefs.Get().Nearby && !sh.IsOnlyDevice(); {
+		switch on := s.config.Prefs.Get().Nearby && !s.IsOnlyDevice(); {
 		case !on:
 			stop()
 			tried = false
 		case !tried:
 			var err error
-			running, err = sh.lookNearby()
-			sh.try(life, "devices nearby are not looked for", err)
+			running, err = s.startDiscovery()
+			s.warnOnError(life, "devices nearby are not looked for", err)
 			tried = true
 		}
 		if running != nil {
-			running.Look(sh.syncer.Alone())
+			running.Look(s.syncer.Alone())
 		}
 		select {
 		case <-life.Done():
@@ -48,18 +48,18 @@ func (sh *Service) keepNearby(life context.Context) {
 	}
 }
 
-// IsOnlyDevice reports whether the cluster has no device but this one, such as right after it was begun: nobody can be nearby, and nobody asks.
-func (sh *Service) IsOnlyDevice() bool {
-	if sh.node == nil || !sh.alone() || len(sh.syncer.Known()) > 0 {
+// IsOnlyDevice reports whether the cluster has no other device, as right after its founding. Discovery is then pointless.
+func (s *Service) IsOnlyDevice() bool {
+	if s.node == nil || !s.isSingleMember() || len(s.syncer.Known()) > 0 {
 		return false
 	}
-	page, err := sh.replica.Tables.For(identity.Device).List(query.Request{Order: query.OrderTitle, Limit: 1})
+	page, err := s.replica.Tables.For(identity.Device).List(query.Request{Order: query.OrderTitle, Limit: 1})
 	return err == nil && page.Total <= 1
 }
 
-// lookNearby announces this device on the interfaces where it listens.
-func (sh *Service) lookNearby() (*discovery.Nearby, error) {
-	host, port, err := net.SplitHostPort(sh.place.Listen)
+// startDiscovery announces this device on the network interfaces where it listens.
+func (s *Service) startDiscovery() (*discovery.Nearby, error) {
+	host, port, err := net.SplitHostPort(s.place.Listen)
 	if err != nil {
 		return nil, err
 	}
@@ -68,8 +68,8 @@ func (sh *Service) lookNearby() (*discovery.Nearby, error) {
 		return nil, err
 	}
 	return discovery.New(discovery.Config{
-		Authority: sh.replica.Trust.Membership().Authority, Sites: sh.replica.Trust.Identity().Sites, Port: uint16(number),
+		Authority: s.replica.Trust.Membership().Authority, Sites: s.replica.Trust.Identity().Sites, Port: uint16(number),
 		Interfaces: func() ([]discovery.Interface, error) { return discovery.Interfaces(host) },
-		Found:      sh.syncer.Sight, Random: sh.random, Log: sh.log,
+		Found:      s.syncer.Sight, Random: s.random, Log: s.log,
 	})
 }

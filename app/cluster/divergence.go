@@ -15,113 +15,117 @@ import (
 	"holdfast/sync/syncer"
 )
 
-// A node whose folder was put back to an old copy has forgotten what it had agreed to. Where it finds nodes that never heard of it, they agree on other changes in
-// its place, and two histories of one generation stand beside each other. No exchange brings them together: a recovery does, which nobody but a person can begin.
+// A node that is restored from an old copy has forgotten commits. If it then finds nodes that never saw them, they commit other edits
+// in their place, and one generation has two histories. Sync cannot merge those; only a recovery can, and a person must start it.
 
-// checkApart is the name of the check that says so.
-const checkApart = "nodes_apart"
+// checkDiverged names the health check that reports diverged histories.
+const checkDiverged = "nodes_apart"
 
-// apartAfter is how long two devices that are in touch stand still at different agreed changes before that counts. What one of them takes over has come by then.
-const apartAfter = time.Minute
+// divergedAfter is how long two connected devices must stay at different commits before they count as diverged. A device that merely
+// lags has made progress by then.
+const divergedAfter = time.Minute
 
-// meeting is one space as this device and another one hold it.
-type meeting struct {
+// peerSpace identifies one space on one peer.
+type peerSpace struct {
 	device record.DeviceID
 	space  record.Space
 }
 
-// stillness is where both stood, and since when.
-type stillness struct {
+// stalledFrontiers records the frontiers at which both devices stand, and since when.
+type stalledFrontiers struct {
 	mine, theirs record.Frontier
 	since        time.Time
 }
 
-// comparison remembers how this device and those that it is in touch with stood, to tell who stands apart from who is only late.
-type comparison struct {
-	still   map[meeting]stillness
-	refused map[record.DeviceID]time.Time // when a session last ended because the histories differ: the next one begins as if nothing were wrong
+// divergenceDetector watches the frontiers of this device and its peers over time, to tell a diverged peer from one that lags.
+type divergenceDetector struct {
+	stalled map[peerSpace]stalledFrontiers
+	// when a session last ended because the histories differ; the next session starts as if they did not
+	refused map[record.DeviceID]time.Time
 }
 
-// rift are the nodes that hold other agreed changes than this device, in one generation.
-type rift struct {
+// divergence lists the nodes whose commits differ from this device's in one generation.
+type divergence struct {
 	generation uint64
 	nodes      []record.DeviceID
 }
 
-// in gives the nodes that stand apart in a generation. A recovery ends every rift from before it.
-func (r *rift) in(generation uint64) []record.DeviceID {
+// nodesIn returns the diverged nodes if they were found in the given generation. A recovery ends every earlier divergence.
+func (r *divergence) nodesIn(generation uint64) []record.DeviceID {
 	if r == nil || r.generation != generation {
 		return nil
 	}
 	return r.nodes
 }
 
-func newComparison() *comparison {
-	return &comparison{still: map[meeting]stillness{}, refused: map[record.DeviceID]time.Time{}}
+func newDivergenceDetector() *divergenceDetector {
+	return &divergenceDetector{stalled: map[peerSpace]stalledFrontiers{}, refused: map[record.DeviceID]time.Time{}}
 }
 
-// apart reports whether a device stands apart from this one: spaces is how both stand while they talk, ended why they last did not. It is asked again and again.
-func (c *comparison) apart(now time.Time, device record.DeviceID, spaces []session.SpaceStatus, ended fault.Code) bool {
+// hasDiverged reports whether a device has diverged from this one, and must be called repeatedly. spaces holds both sides' frontiers
+// during a session; ended is the reason why the last session ended.
+func (c *divergenceDetector) hasDiverged(now time.Time, device record.DeviceID, spaces []session.SpaceStatus, ended fault.Code) bool {
 	if ended == session.CodeHistoryDiffers {
 		c.refused[device] = now
 	}
 	at, refused := c.refused[device]
-	found := refused && now.Sub(at) < apartAfter
+	found := refused && now.Sub(at) < divergedAfter
 	for i := range spaces {
 		one := &spaces[i]
-		at := meeting{device, one.Space}
-		if !differ(&one.Mine, &one.Theirs) {
-			delete(c.still, at)
+		at := peerSpace{device, one.Space}
+		if !frontiersDiffer(&one.Mine, &one.Theirs) {
+			delete(c.stalled, at)
 			continue
 		}
-		before, known := c.still[at]
+		before, known := c.stalled[at]
 		if !known || !sameCommit(&before.mine, &one.Mine) || !sameCommit(&before.theirs, &one.Theirs) {
-			c.still[at] = stillness{one.Mine, one.Theirs, now}
+			c.stalled[at] = stalledFrontiers{one.Mine, one.Theirs, now}
 			continue
 		}
-		found = found || now.Sub(before.since) >= apartAfter
+		found = found || now.Sub(before.since) >= divergedAfter
 	}
 	return found
 }
 
-// differ reports whether two frontiers of one generation are not at one place of one history.
-func differ(mine, theirs *record.Frontier) bool {
+// frontiersDiffer reports whether two non-empty frontiers of the same generation are at different commits or on different chains.
+func frontiersDiffer(mine, theirs *record.Frontier) bool {
 	return mine.Commit > 0 && theirs.Commit > 0 && mine.Generation == theirs.Generation && !sameCommit(mine, theirs)
 }
 
 func sameCommit(a, b *record.Frontier) bool { return a.Commit == b.Commit && a.Chain == b.Chain }
 
-// keepCompared looks, as long as the device shares, whether nodes stand apart from it, and whether a recovery has renumbered records.
-func (sh *Service) keepCompared(life context.Context) {
-	seen, renumbered := newComparison(), 0
+// watchDivergence periodically checks whether nodes have diverged from this device and whether a recovery has renumbered records, and
+// notifies the interface of changes.
+func (s *Service) watchDivergence(life context.Context) {
+	seen, renumbered := newDivergenceDetector(), 0
 	for {
 		select {
 		case <-life.Done():
 			return
-		case <-time.After(wholeTick):
+		case <-time.After(healthCheckInterval):
 		}
-		before, found := sh.apart.Load(), &rift{generation: sh.replica.Book.Generation()}
+		before, found := s.diverged.Load(), &divergence{generation: s.replica.Book.Generation()}
 		if before != nil && before.generation != found.generation {
-			seen = newComparison()
+			seen = newDivergenceDetector()
 		}
-		found.nodes = sh.standApart(seen)
-		sh.apart.Store(found)
-		sh.raiseAlert()
+		found.nodes = s.findDivergedNodes(seen)
+		s.diverged.Store(found)
+		s.raiseAlert()
 		renumberedBefore := renumbered
-		renumbered = sh.replica.renumberedCount(life)
-		if !slices.Equal(before.in(found.generation), found.nodes) || renumbered != renumberedBefore {
-			sh.config.Changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true})
+		renumbered = s.replica.renumberedCount(life)
+		if !slices.Equal(before.nodesIn(found.generation), found.nodes) || renumbered != renumberedBefore {
+			s.config.Changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true})
 		}
 	}
 }
 
-// standApart gives the nodes that hold other agreed changes than this device.
-func (sh *Service) standApart(seen *comparison) (found []record.DeviceID) {
-	if sh.IsFenced() || len(sh.stopped()) > 0 {
+// findDivergedNodes returns the nodes whose commits differ from this device's.
+func (s *Service) findDivergedNodes(seen *divergenceDetector) (found []record.DeviceID) {
+	if s.IsFenced() || len(s.haltChecks()) > 0 {
 		return nil
 	}
-	now, compared := sh.wall(), sh.comparable()
-	status := sh.syncer.Status()
+	now, compared := s.wall(), s.comparisonFilter()
+	status := s.syncer.Status()
 	for i := range status.Peers {
 		peer := &status.Peers[i]
 		if !compared(peer) {
@@ -131,41 +135,41 @@ func (sh *Service) standApart(seen *comparison) (found []record.DeviceID) {
 		if peer.Trouble != nil {
 			ended = peer.Trouble.Code
 		}
-		if seen.apart(now, peer.Device, sh.syncer.Spaces(peer.Device), ended) {
+		if seen.hasDiverged(now, peer.Device, s.syncer.Spaces(peer.Device), ended) {
 			found = append(found, peer.Device)
 		}
 	}
 	return found
 }
 
-// comparable says with whom this device is to be at one. A node that votes is at one with the leader, and the leader with all who vote; a desktop is with every
-// node.
-func (sh *Service) comparable() func(*syncer.PeerStatus) bool {
-	if sh.node == nil {
-		return func(p *syncer.PeerStatus) bool { return p.Role == enrol.Node && !sh.replica.IsExcluded(p.Device) }
+// comparisonFilter returns a test for the peers whose history must equal this device's. A voter is compared with the leader, the leader
+// with all voters, and a desktop with every node.
+func (s *Service) comparisonFilter() func(*syncer.PeerStatus) bool {
+	if s.node == nil {
+		return func(p *syncer.PeerStatus) bool { return p.Role == enrol.Node && !s.replica.IsExcluded(p.Device) }
 	}
-	members, err := sh.node.Members()
-	own, in := find(members, sh.device.ID())
+	members, err := s.node.Members()
+	own, in := findMember(members, s.device.ID())
 	return func(p *syncer.PeerStatus) bool {
-		other, also := find(members, p.Device)
+		other, also := findMember(members, p.Device)
 		return err == nil && in && also && own.Voter && other.Voter && (own.Leader || other.Leader)
 	}
 }
 
-// standingApart says that nodes hold other agreed changes than this device, if that is so.
-func (sh *Service) standingApart() []api.Check {
-	found := sh.apart.Load().in(sh.replica.Book.Generation())
+// divergenceChecks returns a warning if nodes have diverged from this device.
+func (s *Service) divergenceChecks() []api.Check {
+	found := s.diverged.Load().nodesIn(s.replica.Book.Generation())
 	if len(found) == 0 {
 		return nil
 	}
 	names := make([]string, 0, len(found))
 	for _, device := range found {
-		row, _ := sh.replica.Tables.Row(record.ID(device))
+		row, _ := s.replica.Tables.Row(record.ID(device))
 		names = append(names, cmp.Or(row.Title, device.String()))
 	}
 	return []api.Check{
 		{
-			Name: checkApart,
+			Name: checkDiverged,
 			Sentence: "This device and " + strings.Join(names, ", ") + " hold different agreed changes, as after an old copy of a node's data was put " +
 				"back. Nothing is lost, but it does not mend itself. Whoever looks after the nodes goes on with \"holdfast runbook nodes-apart\".",
 		},

@@ -22,26 +22,26 @@ func TestWhoStandsApartIsToldFromWhoIsLate(t *testing.T) {
 		want         bool
 	}
 	for name, looks := range map[string][]look{
-		"one history":                {{0, at(5, 1), at(5, 1), "", false}, {2 * apartAfter, at(5, 1), at(5, 1), "", false}},
-		"one is late and catches up": {{0, at(5, 1), at(7, 2), "", false}, {apartAfter, at(6, 3), at(7, 2), "", false}, {2 * apartAfter, at(7, 2), at(7, 2), "", false}},
-		"people go on working":       {{0, at(5, 1), at(7, 2), "", false}, {apartAfter, at(5, 1), at(8, 3), "", false}},
+		"one history":                {{0, at(5, 1), at(5, 1), "", false}, {2 * divergedAfter, at(5, 1), at(5, 1), "", false}},
+		"one is late and catches up": {{0, at(5, 1), at(7, 2), "", false}, {divergedAfter, at(6, 3), at(7, 2), "", false}, {2 * divergedAfter, at(7, 2), at(7, 2), "", false}},
+		"people go on working":       {{0, at(5, 1), at(7, 2), "", false}, {divergedAfter, at(5, 1), at(8, 3), "", false}},
 		"the other one is ahead and nothing comes": {
-			{0, at(5, 1), at(7, 2), "", false}, {apartAfter / 2, at(5, 1), at(7, 2), "", false}, {apartAfter, at(5, 1), at(7, 2), "", true},
+			{0, at(5, 1), at(7, 2), "", false}, {divergedAfter / 2, at(5, 1), at(7, 2), "", false}, {divergedAfter, at(5, 1), at(7, 2), "", true},
 		},
-		"this one is ahead and nothing goes": {{0, at(7, 1), at(5, 2), "", false}, {apartAfter, at(7, 1), at(5, 2), "", true}},
+		"this one is ahead and nothing goes": {{0, at(7, 1), at(5, 2), "", false}, {divergedAfter, at(7, 1), at(5, 2), "", true}},
 		"as far, with other changes": {
-			{0, at(5, 1), at(5, 2), session.CodeHistoryDiffers, true}, {apartAfter / 2, record.Frontier{}, record.Frontier{}, "", true},
-			{2 * apartAfter, record.Frontier{}, record.Frontier{}, "", false},
+			{0, at(5, 1), at(5, 2), session.CodeHistoryDiffers, true}, {divergedAfter / 2, record.Frontier{}, record.Frontier{}, "", true},
+			{2 * divergedAfter, record.Frontier{}, record.Frontier{}, "", false},
 		},
 		"another generation, which a recovery brings": {
-			{0, at(5, 1), record.Frontier{Generation: 2, Commit: 9}, "", false}, {2 * apartAfter, at(5, 1), record.Frontier{Generation: 2, Commit: 9}, "", false},
+			{0, at(5, 1), record.Frontier{Generation: 2, Commit: 9}, "", false}, {2 * divergedAfter, at(5, 1), record.Frontier{Generation: 2, Commit: 9}, "", false},
 		},
-		"a new node has nothing yet": {{0, at(5, 1), record.Frontier{}, "", false}, {2 * apartAfter, at(5, 1), record.Frontier{}, "", false}},
+		"a new node has nothing yet": {{0, at(5, 1), record.Frontier{}, "", false}, {2 * divergedAfter, at(5, 1), record.Frontier{}, "", false}},
 	} {
-		seen := newComparison()
+		seen := newDivergenceDetector()
 		for _, l := range looks {
 			spaces := []session.SpaceStatus{{Space: "org", Mine: l.mine, Theirs: l.theirs}}
-			if got := seen.apart(start.Add(l.after), other, spaces, l.ended); got != l.want {
+			if got := seen.hasDiverged(start.Add(l.after), other, spaces, l.ended); got != l.want {
 				t.Errorf("%s: after %v it is %v", name, l.after, got)
 			}
 		}
@@ -50,8 +50,8 @@ func TestWhoStandsApartIsToldFromWhoIsLate(t *testing.T) {
 
 // Nodes are compared every few seconds only, and a recovery can be quicker than that.
 func TestARecoveryEndsARiftAtOnce(t *testing.T) {
-	found := &rift{generation: 1, nodes: []record.DeviceID{{1}}}
-	if before, after := found.in(1), found.in(2); len(before) != 1 || len(after) != 0 {
+	found := &divergence{generation: 1, nodes: []record.DeviceID{{1}}}
+	if before, after := found.nodesIn(1), found.nodesIn(2); len(before) != 1 || len(after) != 0 {
 		t.Errorf("%v stand apart before the recovery, %v after it", before, after)
 	}
 }

@@ -12,53 +12,53 @@ import (
 type Handover struct{ *Service }
 
 // IsDamaged reports whether the node has stopped applying commits, or is rebuilding its data.
-func (sh Handover) IsDamaged() bool { return len(sh.stopped()) > 0 }
+func (s Handover) IsDamaged() bool { return len(s.haltChecks()) > 0 }
 
-// Progress says how far a node is with handing over.
-func (sh Handover) Progress() string {
-	if !sh.IsFenced() {
-		return "Waiting for a node of the recovered cluster. " + sh.Status().Sentence
+// Progress describes for the user how far the handover has got.
+func (s Handover) Progress() string {
+	if !s.IsFenced() {
+		return "Waiting for a node of the recovered cluster. " + s.Status().Sentence
 	}
-	if waiting := sh.replica.Store.PendingCount(); waiting > 0 {
+	if waiting := s.replica.Store.PendingCount(); waiting > 0 {
 		return fmt.Sprintf("The nodes of the cluster take over what only this one has. Changes that wait for it: %d.", waiting)
 	}
 	return "The nodes of the cluster take over what only this one has."
 }
 
-// ReachesRecoveredCluster reports whether a session with a node that no recovery has left behind is up.
-func (sh Handover) ReachesRecoveredCluster() bool {
-	former := sh.replica.former()
-	return slices.ContainsFunc(sh.syncer.Status().Peers, func(peer syncer.PeerStatus) bool {
+// ReachesRecoveredCluster reports whether a session is open with a node that no recovery has left behind.
+func (s Handover) ReachesRecoveredCluster() bool {
+	former := s.replica.formerNodes()
+	return slices.ContainsFunc(s.syncer.Status().Peers, func(peer syncer.PeerStatus) bool {
 		return peer.Role == enrol.Node && peer.Connected && !former[peer.Device]
 	})
 }
 
-// IsInSyncWith reports whether this node has exchanged everything with a node at one of the addresses, and has not heard of a recovery that left it behind: the
-// other one would have told.
-func (sh Handover) IsInSyncWith(addresses []string) bool {
-	return !sh.IsFenced() && slices.ContainsFunc(sh.syncer.Status().Peers, func(peer syncer.PeerStatus) bool {
+// IsInSyncWith reports whether this node has fully synced with a node at one of the addresses without learning of a recovery that left
+// it behind. The other node would have told it.
+func (s Handover) IsInSyncWith(addresses []string) bool {
+	return !s.IsFenced() && slices.ContainsFunc(s.syncer.Status().Peers, func(peer syncer.PeerStatus) bool {
 		return peer.Role == enrol.Node && peer.Connected && peer.Covered && slices.Contains(addresses, peer.Address)
 	})
 }
 
-// IsComplete reports whether this node was left behind by a recovery and a node of the recovered cluster holds everything that is here.
-func (sh Handover) IsComplete() bool {
-	if !sh.IsFenced() {
+// IsComplete reports whether a recovery left this node behind and a node of the recovered cluster holds all of its data.
+func (s Handover) IsComplete() bool {
+	if !s.IsFenced() {
 		return false
 	}
-	newest := sh.replica.Book.Generation()
-	for _, f := range sh.replica.Store.Frontiers() {
+	newest := s.replica.Book.Generation()
+	for _, f := range s.replica.Store.Frontiers() {
 		if f.Generation != newest {
 			return false
 		}
 	}
-	return sh.IsCovered()
+	return s.IsCovered()
 }
 
-// IsCovered reports whether a node that no recovery has left behind holds everything that is here.
-func (sh Handover) IsCovered() bool {
-	former := sh.replica.former()
-	return slices.ContainsFunc(sh.syncer.Status().Peers, func(peer syncer.PeerStatus) bool {
+// IsCovered reports whether a node that no recovery has left behind holds all of this node's data.
+func (s Handover) IsCovered() bool {
+	former := s.replica.formerNodes()
+	return slices.ContainsFunc(s.syncer.Status().Peers, func(peer syncer.PeerStatus) bool {
 		return peer.Role == enrol.Node && peer.Connected && peer.Covered && !former[peer.Device]
 	})
 }

@@ -16,25 +16,26 @@ import (
 	"holdfast/sync/generation"
 )
 
-// Care gives what makes the cluster recoverable, and of the checks only what is not seen in this device's data alone.
-func (sh Admin) Care(ctx context.Context) (api.Care, error) {
-	s := sh.replica
+// Care returns the cluster's health: what a recovery would depend on, and the warnings that cannot be derived from this device's data
+// alone.
+func (s Admin) Care(ctx context.Context) (api.Care, error) {
+	replica := s.replica
 	care := api.Care{
 		Recoveries: []api.Recovery{},
-		MakesKeys:  sh.issuer != nil,
-		Backup:     sh.lastBackup(),
-		BackupFile: sh.nextBackup(),
-		Node:       sh.node != nil,
-		Checks:     sh.stopped(),
+		MakesKeys:  s.issuer != nil,
+		Backup:     s.lastBackup(),
+		BackupFile: s.suggestBackupFile(),
+		Node:       s.node != nil,
+		Checks:     s.haltChecks(),
 	}
-	for _, statement := range s.Book.Lineage() {
-		founder, _ := s.Tables.Row(record.ID(statement.Founder))
+	for _, statement := range replica.Book.Lineage() {
+		founder, _ := replica.Tables.Row(record.ID(statement.Founder))
 		care.Recoveries = append(
 			care.Recoveries,
 			api.Recovery{Generation: generation.Name(statement.Generation), At: time.Unix(statement.Begun, 0).UTC(), Device: founder.Title},
 		)
 	}
-	cluster, err := s.Store.Committed(clusterrecovery.ClusterID)
+	cluster, err := replica.Store.Committed(clusterrecovery.ClusterID)
 	if err != nil {
 		return care, err
 	}
@@ -42,60 +43,60 @@ func (sh Admin) Care(ctx context.Context) (api.Care, error) {
 		made := cluster.Fields[clusterrecovery.FieldAuthority].Values[0].When().Time()
 		care.RecoveryKey = &made
 	}
-	copies, err := sh.copies()
+	copies, err := s.cloneChecks()
 	if err != nil {
 		return care, err
 	}
-	configuration, err := sh.config.Configuration.Checks()
+	configuration, err := s.config.Configuration.Checks()
 	if err != nil {
 		return care, err
 	}
-	status := sh.syncer.Status()
-	care.Checks = slices.Concat(care.Checks, sh.lacking(), sh.replica.putBack(), sh.olderNode(status.Peers), copies, sh.config.CrashChecks, configuration)
-	care.Checks = slices.Concat(sh.historyChecks(&status), care.Checks, sh.replica.renumberedChecks(ctx), s.damagedAttachments())
-	care.MayManage, err = sh.manages()
+	status := s.syncer.Status()
+	care.Checks = slices.Concat(care.Checks, s.incompleteDataChecks(), s.replica.rollbackChecks(), s.olderNodeChecks(status.Peers), copies, s.config.CrashChecks, configuration)
+	care.Checks = slices.Concat(s.historyChecks(&status), care.Checks, s.replica.renumberedChecks(ctx), replica.damagedAttachmentChecks())
+	care.MayManage, err = s.canManage()
 	return care, err
 }
 
-// stopped says why this node takes over nothing any more of what is agreed, if that is so, or that it takes over everything anew.
-func (sh *Service) stopped() []api.Check {
-	if sh.node != nil && sh.node.Err() != nil {
-		return []api.Check{{Name: string(fault.CodeOf(sh.node.Err())), Sentence: fault.SentenceOf(sh.node.Err())}}
+// haltChecks returns a warning if this node has stopped applying commits or is rebuilding its data, and otherwise an empty list.
+func (s *Service) haltChecks() []api.Check {
+	if s.node != nil && s.node.Err() != nil {
+		return []api.Check{{Name: string(fault.CodeOf(s.node.Err())), Sentence: fault.SentenceOf(s.node.Err())}}
 	}
-	if !sh.rebuilds() {
+	if !s.isRebuilding() {
 		return []api.Check{}
 	}
-	return []api.Check{{Name: checkRebuilding, Sentence: rebuildingSentence}}
+	return []api.Check{{Name: checkRebuilding, Sentence: rebuildingMessage}}
 }
 
-// nextBackup gives a file beside the newest backup, or else in the person's own folder, with a name that no backup has yet.
-func (sh Admin) nextBackup() string {
+// suggestBackupFile returns a new file name beside the newest backup, or else in the user's home folder.
+func (s Admin) suggestBackupFile() string {
 	folder, err := os.UserHomeDir()
 	if err != nil {
 		folder = os.TempDir()
 	}
-	if last := sh.lastBackup(); last != nil {
+	if last := s.lastBackup(); last != nil {
 		folder = filepath.Dir(last.File)
 	}
-	return filepath.Join(folder, "holdfast-"+sh.replica.Actor().Site+"-"+sh.wall().Format("2006-01-02-150405")+".age")
+	return filepath.Join(folder, "holdfast-"+s.replica.Actor().Site+"-"+s.wall().Format("2006-01-02-150405")+".age")
 }
 
-// seenNodes gives the nodes that a device which takes no part in agreeing knows of, and whether it is in touch with them. It keeps to one of them: only when
-// that is gone does it try the others.
-func (sh Admin) seenNodes() (api.Members, error) {
+// nodesSeenFromOutside lists the nodes as a device without a Raft member sees them. Such a device stays connected to one node and tries
+// others only when it loses that one, so their state is unknown.
+func (s Admin) nodesSeenFromOutside() (api.Members, error) {
 	view := api.Members{Members: []api.Member{}, Seen: true}
 	connected, reached := map[string]bool{}, false
-	for _, peer := range sh.Status().Peers {
+	for _, peer := range s.Status().Peers {
 		connected[peer.Device] = peer.Connected
 		reached = reached || peer.Connected && peer.Role == string(enrol.Node)
 	}
-	nodes, err := sh.replica.admittedNodes()
+	nodes, err := s.replica.admittedNodes()
 	if err != nil {
 		return view, err
 	}
 	for _, state := range nodes {
 		id, address := record.DeviceID(state.ID).String(), state.Shown(identity.FieldAddress).AsText()
-		row, _ := sh.replica.Tables.Row(state.ID)
+		row, _ := s.replica.Tables.Row(state.ID)
 		view.Members = append(
 			view.Members,
 			api.Member{ID: id, Name: row.Title, Address: address, Voter: true, Healthy: connected[id], Unknown: reached && !connected[id]},

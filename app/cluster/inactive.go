@@ -10,17 +10,17 @@ import (
 	"holdfast/sync/enrol"
 )
 
-// reportedInactive is the desk's store with this device's person shown as inactive once a node has said so. An inactive person's desktop
+// inactiveOverlay is the desk's store with this device's person shown as inactive once a node has said so. An inactive person's desktop
 // receives no commits, so its own copy of the person may never show the deactivation.
-type reportedInactive struct {
+type inactiveOverlay struct {
 	desk.Store
 	replica *Replica
 }
 
 // View implements desk.Store.
-func (r reportedInactive) View(id record.ID) (*record.State, error) {
+func (r inactiveOverlay) View(id record.ID) (*record.State, error) {
 	state, err := r.Store.View(id)
-	if state == nil || state.Kind != identity.Person || !r.replica.toldInactive() || id != r.replica.Actor().Person {
+	if state == nil || state.Kind != identity.Person || !r.replica.isReportedInactive() || id != r.replica.Actor().Person {
 		return state, err
 	}
 	inactive := *state
@@ -29,15 +29,16 @@ func (r reportedInactive) View(id record.ID) (*record.State, error) {
 	return &inactive, err
 }
 
-func (s *Replica) toldInactive() bool {
-	told := s.inactive.Load()
-	return told != nil && (*told)() && s.Trust.Identity().Role != enrol.Node
+// isReportedInactive reports whether a node has told this desktop that its person is inactive.
+func (r *Replica) isReportedInactive() bool {
+	reported := r.inactive.Load()
+	return reported != nil && (*reported)() && r.Trust.Identity().Role != enrol.Node
 }
 
 // Maintainer is the author of the edits that a device makes on its own. A node whose person is inactive makes them as the system.
-func (s *Replica) Maintainer() desk.Actor {
-	actor := s.Actor()
-	if s.Trust.Identity().Role == enrol.Node && s.Desk.IsInactive(actor.Person) {
+func (r *Replica) Maintainer() desk.Actor {
+	actor := r.Actor()
+	if r.Trust.Identity().Role == enrol.Node && r.Desk.IsInactive(actor.Person) {
 		actor.Person = record.ID{}
 	}
 	return actor
@@ -45,18 +46,18 @@ func (s *Replica) Maintainer() desk.Actor {
 
 // operator is who manages invites, devices, nodes and backups on this device. A server whose person is inactive is managed like a node
 // that belongs to nobody. On a desktop, even one that is a node, the inactive person remains the operator and has no rights.
-func (s *Replica) operator() desk.Actor {
-	if s.server {
-		return s.Maintainer()
+func (r *Replica) operator() desk.Actor {
+	if r.server {
+		return r.Maintainer()
 	}
-	return s.Actor()
+	return r.Actor()
 }
 
 // reportInactive adds to the sync status that this device's person is inactive.
-func (sh *Service) reportInactive(view *api.SyncStatus) {
+func (s *Service) reportInactive(view *api.SyncStatus) {
 	switch {
-	case view.ShutOut || !sh.replica.Desk.IsInactive(sh.replica.Actor().Person):
-	case sh.replica.IsNode():
+	case view.ShutOut || !s.replica.Desk.IsInactive(s.replica.Actor().Person):
+	case s.replica.IsNode():
 		view.Notices = append(view.Notices, api.Check{
 			Name:     string(desk.PersonInactive),
 			Sentence: "The person of this device is inactive and cannot change records. The device continues to serve the site as a sync node.",

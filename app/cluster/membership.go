@@ -18,23 +18,24 @@ import (
 	"holdfast/sync/node"
 )
 
-// memberTick is how often a leader looks again at nodes that are not voters yet.
-const memberTick = time.Second
+// memberRetryInterval is how often the leader rechecks nodes that are not voters yet.
+const memberRetryInterval = time.Second
 
-// keepMembers lets the leader take nodes into the group that the cluster has admitted: first without a vote, then, once they have caught up, with one. Those
-// that the cluster has shut out it takes out again. It follows the lists, not the store: it looks for the nodes in them, and they show a change a moment later.
-func (sh *Service) keepMembers(life context.Context) {
-	changes := sh.config.Changes.Subscribe(life)
-	leadership, done := sh.node.LeadershipChanges()
+// watchMembers keeps the Raft membership in line with the device records. The leader adds admitted nodes as non-voters, promotes them
+// once they have caught up, and removes revoked ones. It follows the lists rather than the store, because it finds the nodes in the
+// lists, which are updated a moment later.
+func (s *Service) watchMembers(life context.Context) {
+	changes := s.config.Changes.Subscribe(life)
+	leadership, done := s.node.LeadershipChanges()
 	defer done()
-	tick := time.NewTicker(memberTick)
+	tick := time.NewTicker(memberRetryInterval)
 	defer tick.Stop()
 	tick.Stop()
 	for look := true; ; {
 		if look {
-			again := sh.tendMembers(life)
-			if sh.partFromMembers() || again {
-				tick.Reset(memberTick)
+			again := s.reconcileMembers(life)
+			if s.disconnectRevoked() || again {
+				tick.Reset(memberRetryInterval)
 			} else {
 				tick.Stop()
 			}
@@ -54,46 +55,46 @@ func (sh *Service) keepMembers(life context.Context) {
 	}
 }
 
-// tendMembers reports whether it has to be called again soon.
-func (sh *Service) tendMembers(ctx context.Context) bool {
-	if !sh.node.Leader().Self || sh.node.Embedded() {
+// reconcileMembers adds, promotes and removes Raft members if this node leads. It returns true if it must be called again soon.
+func (s *Service) reconcileMembers(ctx context.Context) bool {
+	if !s.node.Leader().Self || s.node.Embedded() {
 		return false
 	}
-	again := sh.reinstate(ctx)
-	sh.group.Lock()
-	defer sh.group.Unlock()
-	members, err := sh.node.Members()
+	again := s.registerFounder(ctx)
+	s.membershipMu.Lock()
+	defer s.membershipMu.Unlock()
+	members, err := s.node.Members()
 	if err != nil {
 		return true
 	}
-	again = sh.expel(ctx, members) || again
-	nodes, err := sh.replica.admittedNodes()
+	again = s.removeRevokedMembers(ctx, members) || again
+	nodes, err := s.replica.admittedNodes()
 	if err != nil {
-		sh.try(ctx, "the list of nodes cannot be read", err)
+		s.warnOnError(ctx, "the list of nodes cannot be read", err)
 		return true
 	}
 	for _, state := range nodes {
 		device, address := record.DeviceID(state.ID), state.Shown(identity.FieldAddress).AsText()
-		member, in := find(members, device)
+		member, in := findMember(members, device)
 		switch {
 		case address == "":
 		case !in:
 			again = true
-			sh.try(ctx, "a node could not be taken into the group yet", sh.node.Join(ctx, device, address))
+			s.warnOnError(ctx, "a node could not be taken into the group yet", s.node.Join(ctx, device, address))
 		case !member.Voter:
 			again = true
-			err := sh.node.Promote(ctx, device, func(space record.Space) uint64 { return sh.heldBy(device, space) })
+			err := s.node.Promote(ctx, device, func(space record.Space) uint64 { return s.commitHeldBy(device, space) })
 			if !fault.Is(err, fault.Unavailable) {
-				sh.try(ctx, "a node could not be given a vote yet", err)
+				s.warnOnError(ctx, "a node could not be given a vote yet", err)
 			}
 		}
 	}
 	return again
 }
 
-// expel takes members out of the group that the cluster has shut out: they must not decide, and where they are away they must not be waited for. This one goes
-// last, if another is left. It reports whether it has to be called again.
-func (sh *Service) expel(ctx context.Context, members []node.Member) (again bool) {
+// removeRevokedMembers removes revoked nodes from the Raft cluster, so that they neither vote nor count towards the quorum. This node
+// goes last, and only if another remains. It returns true if it must be called again.
+func (s *Service) removeRevokedMembers(ctx context.Context, members []node.Member) (again bool) {
 	own := func(m *node.Member) int {
 		if m.Self {
 			return 1
@@ -102,21 +103,21 @@ func (sh *Service) expel(ctx context.Context, members []node.Member) (again bool
 	}
 	members = slices.SortedStableFunc(slices.Values(members), func(a, b node.Member) int { return own(&a) - own(&b) })
 	for _, member := range members {
-		if !sh.replica.Roster.revoked(member.Device) {
+		if !s.replica.Roster.isRevoked(member.Device) {
 			continue
 		}
-		if err := sh.node.Remove(ctx, member.Device); !fault.Is(err, fault.Conflict) {
-			sh.try(ctx, "a node that was shut out could not be taken out of the group yet", err)
+		if err := s.node.Remove(ctx, member.Device); !fault.Is(err, fault.Conflict) {
+			s.warnOnError(ctx, "a node that was shut out could not be taken out of the group yet", err)
 			again = true
 		}
 	}
 	return again
 }
 
-// partFromMembers ends the connections that devices have here which are shut out: Raft keeps its own for as long as they last. A voter keeps them until it is
-// IsExcluded of the group where the others are no majority without it. It reports whether that is so.
-func (sh *Service) partFromMembers() (again bool) {
-	members, err := sh.node.Members()
+// disconnectRevoked closes the connections of revoked devices, which Raft would keep open indefinitely. A revoked voter that is needed
+// for the quorum stays connected until it has been removed; then the result is true.
+func (s *Service) disconnectRevoked() (again bool) {
+	members, err := s.node.Members()
 	if err != nil {
 		return false // the node is closing
 	}
@@ -124,31 +125,32 @@ func (sh *Service) partFromMembers() (again bool) {
 	for _, member := range members {
 		if member.Voter {
 			voters++
-			if sh.replica.Roster.revoked(member.Device) {
+			if s.replica.Roster.isRevoked(member.Device) {
 				out[member.Device] = true
 			}
 		}
 	}
 	needed := 2*(voters-len(out)) <= voters
-	for _, device := range sh.listener.Connected() {
+	for _, device := range s.listener.Connected() {
 		switch {
-		case !sh.replica.Roster.revoked(device):
+		case !s.replica.Roster.isRevoked(device):
 		case needed && out[device]:
 			again = true
 		default:
-			sh.listener.Drop(device)
+			s.listener.Drop(device)
 		}
 	}
 	return again
 }
 
-func (e *environment) try(ctx context.Context, what string, err error) {
+// warnOnError logs err as a warning, unless it is nil or ctx has ended.
+func (e *environment) warnOnError(ctx context.Context, what string, err error) {
 	if err != nil && ctx.Err() == nil {
 		e.log.Warn(what, "error", err)
 	}
 }
 
-func find(members []node.Member, device record.DeviceID) (node.Member, bool) {
+func findMember(members []node.Member, device record.DeviceID) (node.Member, bool) {
 	for _, member := range members {
 		if member.Device == device {
 			return member, true
@@ -157,16 +159,16 @@ func find(members []node.Member, device record.DeviceID) (node.Member, bool) {
 	return node.Member{}, false
 }
 
-// admittedNodes gives the records of the nodes that the cluster knows and that belong to its newest group.
-func (s *Replica) admittedNodes() ([]*record.State, error) {
-	rows, err := s.everyDevice()
+// admittedNodes returns the committed records of the nodes that are neither revoked nor left behind by a recovery.
+func (r *Replica) admittedNodes() ([]*record.State, error) {
+	rows, err := r.deviceRows()
 	if err != nil {
 		return nil, err
 	}
-	former := s.former()
+	former := r.formerNodes()
 	var nodes []*record.State
 	for _, row := range rows {
-		state, err := s.Store.Committed(row.ID)
+		state, err := r.Store.Committed(row.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -178,63 +180,64 @@ func (s *Replica) admittedNodes() ([]*record.State, error) {
 	return nodes, nil
 }
 
-// choosingTime is how long after its start a node need not know yet who leads.
-const choosingTime = 15 * time.Second
+// electionGracePeriod is how long after its start a node is not expected to know the leader.
+const electionGracePeriod = 15 * time.Second
 
-// Members gives the group as this device knows it.
-func (sh Admin) Members(context.Context) (api.Members, error) {
-	if sh.node == nil {
-		view, err := sh.seenNodes()
-		view.Outside = sh.outside(nil)
+// Members returns the Raft cluster as this device knows it.
+func (s Admin) Members(context.Context) (api.Members, error) {
+	if s.node == nil {
+		view, err := s.nodesSeenFromOutside()
+		view.Outside = s.exclusionMessage(nil)
 		return view, err
 	}
-	members, err := sh.node.Members()
+	members, err := s.node.Members()
 	if err != nil {
 		return api.Members{}, err
 	}
 	view := api.Members{Members: make([]api.Member, 0, len(members))}
-	leader := sh.node.Leader()
-	view.Starting = leader.Leader.IsZero() && sh.wall().Sub(sh.begun) < choosingTime
+	leader := s.node.Leader()
+	view.Starting = leader.Leader.IsZero() && s.wall().Sub(s.startedAt) < electionGracePeriod
 	for _, m := range members {
-		row, _ := sh.replica.Tables.Row(record.ID(m.Device))
+		row, _ := s.replica.Tables.Row(record.ID(m.Device))
 		view.Members = append(view.Members, api.Member{
 			ID: m.Device.String(), Name: row.Title, Address: m.Address, Voter: m.Voter, Leader: m.Leader, Healthy: m.Healthy,
-			Unknown: unheard(&m, leader),
+			Unknown: isHealthUnknown(&m, leader),
 		})
 	}
-	if view.Outside = sh.outside(members); view.Outside == "" {
-		view.Warning = groupWarning(view.Members)
+	if view.Outside = s.exclusionMessage(members); view.Outside == "" {
+		view.Warning = quorumWarning(view.Members)
 	}
 	return view, nil
 }
 
-// outside says why this node takes no part in agreeing where the other nodes may be well, and what to do; "" where that is not so.
-func (sh Admin) outside(members []node.Member) string {
-	status := sh.syncer.Status()
+// exclusionMessage explains why this node takes no part in the Raft cluster although the others may be healthy, and what to do. It
+// returns "" if the node takes part.
+func (s Admin) exclusionMessage(members []node.Member) string {
+	status := s.syncer.Status()
 	switch {
-	case !sh.replica.IsNode():
+	case !s.replica.IsNode():
 		return ""
-	case sh.IsFenced():
-		return sh.fencedSentence(status.Waiting)
-	case shutOut(&status):
-		return sh.shutOutSentence()
+	case s.IsFenced():
+		return s.fencedMessage(status.Waiting)
+	case isRefusedAsRevoked(&status):
+		return s.revokedMessage()
 	}
-	own, in := find(members, sh.device.ID())
-	here := sh.Addresses()
-	if !in || len(members) < 2 || !sh.node.Leader().Leader.IsZero() || own.Address == "" || len(here) == 0 || slices.Contains(here, own.Address) {
+	own, in := findMember(members, s.device.ID())
+	here := s.Addresses()
+	if !in || len(members) < 2 || !s.node.Leader().Leader.IsZero() || own.Address == "" || len(here) == 0 || slices.Contains(here, own.Address) {
 		return ""
 	}
 	return "The other nodes look for this one at " + own.Address + ", and it is reached at " + here[0] + ". Start it at the address that it had, or tell them where " +
 		"it is, on the node that leads: holdfast members --node " + own.Device.String() + " --address " + here[0]
 }
 
-// unheard reports whether a node cannot tell of a member that it does not answer: only the leader hears of all.
-func unheard(m *node.Member, leader node.Leadership) bool {
+// isHealthUnknown reports whether this node cannot judge a member's health, because only the leader hears from all members.
+func isHealthUnknown(m *node.Member, leader node.Leadership) bool {
 	return !m.Healthy && !leader.Self && !leader.Leader.IsZero()
 }
 
-// groupWarning says plainly what a number of voters means.
-func groupWarning(members []api.Member) string {
+// quorumWarning explains the risk that the number of voters carries, or returns "".
+func quorumWarning(members []api.Member) string {
 	voters, without := 0, ""
 	for i := range members {
 		if members[i].Voter {
@@ -256,70 +259,70 @@ func groupWarning(members []api.Member) string {
 	return ""
 }
 
-// Promote gives a node a vote.
-func (sh Admin) Promote(ctx context.Context, id string) error {
-	device, err := sh.change("program.Promote", id)
+// Promote makes a node a voter.
+func (s Admin) Promote(ctx context.Context, id string) error {
+	device, err := s.authorizeMemberChange("program.Promote", id)
 	if err != nil {
 		return err
 	}
-	return sh.node.Promote(ctx, device, func(space record.Space) uint64 { return sh.heldBy(device, space) })
+	return s.node.Promote(ctx, device, func(space record.Space) uint64 { return s.commitHeldBy(device, space) })
 }
 
-const noneLeads = "No node leads the group, so none can be taken out. Try again in a minute. If it stays so, start the nodes that do not answer; if most of them are gone for good, begin the site anew with holdfast recover."
+const noLeaderMessage = "No node leads the group, so none can be taken out. Try again in a minute. If it stays so, start the nodes that do not answer; if most of them are gone for good, begin the site anew with holdfast recover."
 
-// Remove takes a node out of the group and shuts it out of the cluster.
-func (sh Admin) Remove(ctx context.Context, id string) error {
-	device, err := sh.change("program.Remove", id)
+// Remove removes a node from the Raft cluster and revokes it.
+func (s Admin) Remove(ctx context.Context, id string) error {
+	device, err := s.authorizeMemberChange("program.Remove", id)
 	if err != nil {
 		return err
 	}
-	if err := sh.isNode(device); err != nil {
+	if err := s.checkIsNode(device); err != nil {
 		return err
 	}
-	// Without a majority nobody can be taken out, and then nobody must be shut out either.
-	if err := sh.node.Barrier(ctx); err != nil {
-		if sh.node.Leader().Address == "" {
-			err = fault.Wrap(err, node.NotLeader, "program.Remove", noneLeads)
+	// Without a quorum the node cannot be removed, and then it must not be revoked either.
+	if err := s.node.Barrier(ctx); err != nil {
+		if s.node.Leader().Address == "" {
+			err = fault.Wrap(err, node.NotLeader, "program.Remove", noLeaderMessage)
 		}
 		return err
 	}
 	out := desk.Revocation{Why: "Taken out of the group of nodes", As: identity.Left}
-	if err := sh.replica.Desk.Cluster().Revoke(ctx, sh.replica.operator(), device, out); err != nil {
+	if err := s.replica.Desk.Cluster().Revoke(ctx, s.replica.operator(), device, out); err != nil {
 		return err
 	}
-	err = sh.node.Remove(ctx, device)
+	err = s.node.Remove(ctx, device)
 	if fault.Is(err, fault.NotFound) {
-		return nil // it was taken out before, by somebody who may not have heard of it
+		return nil // it was removed before, perhaps by a caller who never got the answer
 	}
 	return err
 }
 
-// isNode fails for a device that is neither a member of the group nor enrolled as a node: who means a desktop shuts it out as a device.
-func (sh Admin) isNode(device record.DeviceID) error {
-	members, err := sh.node.Members()
+// checkIsNode fails for a device that is neither a Raft member nor enrolled as a node. Desktops are revoked as devices instead.
+func (s Admin) checkIsNode(device record.DeviceID) error {
+	members, err := s.node.Members()
 	if err != nil {
 		return err
 	}
-	if _, in := find(members, device); in {
+	if _, in := findMember(members, device); in {
 		return nil
 	}
-	state, err := sh.replica.Store.View(identity.DeviceRecord(device))
+	state, err := s.replica.Store.View(identity.DeviceRecord(device))
 	if err == nil && (state == nil || state.Shown(identity.FieldRole).AsText() != identity.RoleNode) {
 		err = fault.New(fault.NotFound, "program.Remove", "The cluster has no node with this id. The column ID of holdfast members shows those of the nodes.")
 	}
 	return err
 }
 
-// change checks that this device and its person may change the group.
-func (sh Admin) change(op, id string) (record.DeviceID, error) {
+// authorizeMemberChange parses a device id and checks that this device is a node and that its operator may change the Raft membership.
+func (s Admin) authorizeMemberChange(op, id string) (record.DeviceID, error) {
 	device, err := record.ParseDevice(id)
 	if err != nil {
 		return device, err
 	}
-	if sh.node == nil {
+	if s.node == nil {
 		return device, fault.New(fault.Forbidden, op, "The group of nodes is changed on one of its nodes, not here.")
 	}
-	return device, sh.mayManage(op)
+	return device, s.checkMayManage(op)
 }
 
 func parseID(text string) (record.ID, error) {

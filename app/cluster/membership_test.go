@@ -21,7 +21,7 @@ func TestWhoCanTellThatANodeDoesNotAnswer(t *testing.T) {
 		"one that follows, of the leader":       {true, node.Leadership{Leader: leads}, false},
 		"one of a group that nobody leads":      {false, node.Leadership{}, false},
 	} {
-		if got := unheard(&node.Member{Healthy: c.healthy}, c.leader); got != c.want {
+		if got := isHealthUnknown(&node.Member{Healthy: c.healthy}, c.leader); got != c.want {
 			t.Errorf("%s: %v", name, got)
 		}
 	}

@@ -14,28 +14,28 @@ import (
 	"holdfast/backend/engine/store"
 )
 
-// rolesKept is the store as the desk reads it, with the name and roles of whoever works here kept in a file of their own. A database that had to be begun anew
-// lacks that person until a peer is met; without their roles they could not even make a ticket meanwhile. The group decides by what it knows itself.
-type rolesKept struct {
+// roleCachingStore is the desk's store with the name and roles of this device's person also saved in a file. A rebuilt database lacks
+// that person until it has synced, and without roles they could not even create a ticket. The leader still decides by its own data.
+type roleCachingStore struct {
 	*store.Store
 	person record.ID
 	file   string
 	log    *slog.Logger
 
-	mu   sync.Mutex
-	kept []byte // what the file holds: the person's record with nothing but its name and roles
+	mu    sync.Mutex
+	saved []byte // what the file holds: the person's record with nothing but its name and roles
 }
 
-func keepRoles(of *store.Store, person record.ID, file string, log *slog.Logger) (*rolesKept, error) {
+func newRoleCachingStore(of *store.Store, person record.ID, file string, log *slog.Logger) (*roleCachingStore, error) {
 	kept, err := os.ReadFile(file)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
-	return &rolesKept{Store: of, person: person, file: file, log: log, kept: kept}, nil
+	return &roleCachingStore{Store: of, person: person, file: file, log: log, saved: kept}, nil
 }
 
-// View gives a record as people see it, or nil when there is none.
-func (r *rolesKept) View(id record.ID) (*record.State, error) {
+// View returns a record with its tentative edits, or nil. For this device's person it falls back to the file.
+func (r *roleCachingStore) View(id record.ID) (*record.State, error) {
 	state, err := r.Store.View(id)
 	if err != nil || id != r.person || id == (record.ID{}) {
 		return state, err
@@ -43,10 +43,10 @@ func (r *rolesKept) View(id record.ID) (*record.State, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if state == nil {
-		if len(r.kept) == 0 {
+		if len(r.saved) == 0 {
 			return nil, nil
 		}
-		known, err := record.DecodeState(r.kept)
+		known, err := record.DecodeState(r.saved)
 		if err != nil {
 			r.log.Warn("the roles that were kept for a rebuilt database cannot be read", "error", err)
 			return nil, nil
@@ -54,22 +54,22 @@ func (r *rolesKept) View(id record.ID) (*record.State, error) {
 		return known, nil
 	}
 	if state.Pending == 0 {
-		r.keep(state)
+		r.save(state)
 	}
 	return state, nil
 }
 
-// keep writes both down where they changed. The caller holds mu.
-func (r *rolesKept) keep(state *record.State) {
+// save writes the person's name and roles to the file if they have changed. The caller holds mu.
+func (r *roleCachingStore) save(state *record.State) {
 	bare := *state
 	bare.Fields = map[string]record.Field{identity.FieldTitle: state.Fields[identity.FieldTitle], identity.FieldRoles: state.Fields[identity.FieldRoles]}
 	raw := record.EncodeState(&bare)
-	if bytes.Equal(raw, r.kept) {
+	if bytes.Equal(raw, r.saved) {
 		return
 	}
 	if err := diskfile.Replace(r.file, raw, 0o600); err != nil {
 		r.log.Warn("the roles of this device's person could not be kept for a rebuilt database", "error", err)
 		return
 	}
-	r.kept = raw
+	r.saved = raw
 }

@@ -13,26 +13,26 @@ import (
 	"holdfast/sync/session"
 )
 
-// company tells other devices which records are open here, and hears it of them.
-type company struct {
-	sharing *Service
+// presenceService tells other devices which records are open here, and tracks which are open there.
+type presenceService struct {
+	service *Service
 	room    *presence.Room
-	number  atomic.Uint64 // of the last whisper; it begins with the time, so that a later run does not repeat numbers
+	number  atomic.Uint64 // of the last message; it starts from the time, so that a later run repeats no number
 }
 
-func newCompany(sh *Service) *company {
-	c := &company{sharing: sh, room: presence.New()}
+func newPresenceService(sh *Service) *presenceService {
+	c := &presenceService{service: sh, room: presence.New()}
 	c.number.Store(uint64(sh.wall().UnixMicro()))
 	return c
 }
 
-// Say takes what the page of a record says, and gives the people who have it open elsewhere.
-func (c *company) Say(state *record.State, word presence.Word) []api.Present {
-	now := c.sharing.wall()
-	c.tell(state.Space, state.ID, c.room.Say(state.ID, word, now))
+// Say takes the state that a record's page reports, and returns the other people who have the record open.
+func (c *presenceService) Say(state *record.State, word presence.Word) []api.Present {
+	now := c.service.wall()
+	c.announce(state.Space, state.ID, c.room.Say(state.ID, word, now))
 	people := map[record.ID]bool{}
 	for _, guest := range c.room.Others(state.ID, now) {
-		if person := c.personAt(guest.Device); person != (record.ID{}) && person != c.sharing.replica.Actor().Person {
+		if person := c.personOf(guest.Device); person != (record.ID{}) && person != c.service.replica.Actor().Person {
 			people[person] = people[person] || guest.Writes
 		}
 	}
@@ -46,29 +46,30 @@ func (c *company) Say(state *record.State, word presence.Word) []api.Present {
 	return present
 }
 
-func (c *company) tell(space record.Space, id record.ID, word presence.Word) {
+// announce sends this device's state for a record to its peers, unless there is nothing to say.
+func (c *presenceService) announce(space record.Space, id record.ID, word presence.Word) {
 	if word == presence.Silence {
 		return
 	}
-	c.sharing.syncer.Whisper(session.Whisper{
-		Space: space, Record: id, Device: c.sharing.device.ID(), Number: c.number.Add(1), Says: uint64(word),
+	c.service.syncer.Whisper(session.Whisper{
+		Space: space, Record: id, Device: c.service.device.ID(), Number: c.number.Add(1), Says: uint64(word),
 	})
 }
 
-// hear takes what another device whispers.
-func (c *company) hear(w session.Whisper) {
-	answer, changed := c.room.Hear(w.Record, w.Device, presence.Word(w.Says), c.sharing.wall())
+// receive handles a presence message from another device.
+func (c *presenceService) receive(w session.Whisper) {
+	answer, changed := c.room.Hear(w.Record, w.Device, presence.Word(w.Says), c.service.wall())
 	if answer != presence.Silence {
-		go c.tell(w.Space, w.Record, answer) // the session that brought it must not wait
+		go c.announce(w.Space, w.Record, answer) // the session that brought it must not wait
 	}
 	if changed {
-		c.sharing.config.Changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Present: []string{w.Record.String()}})
+		c.service.config.Changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Present: []string{w.Record.String()}})
 	}
 }
 
-// personAt gives who works on a device.
-func (c *company) personAt(device record.DeviceID) record.ID {
-	state, err := c.sharing.replica.Store.View(record.ID(device))
+// personOf returns the person who works on a device, or the zero id.
+func (c *presenceService) personOf(device record.DeviceID) record.ID {
+	state, err := c.service.replica.Store.View(record.ID(device))
 	if err != nil || state == nil {
 		return record.ID{}
 	}

@@ -7,24 +7,24 @@ import (
 	"holdfast/app/storewatch"
 )
 
-// purgedLog is the name under which the store keeps how many redactions the Raft log and the derived data have followed.
-const purgedLog = "purged/log"
+// purgedLogKey is the metadata key of the number of redactions that the Raft log and the derived data have followed.
+const purgedLogKey = "purged/log"
 
-// purge has the copies of records beside the store drop what was removed for good. The store's own copies are the store's business.
-func (sh *Service) purge(ctx context.Context) error {
-	s := sh.replica
-	count := s.Store.Redactions()
-	if done, err := storewatch.Progress(s.Store, purgedLog); err != nil || done == count {
+// purgeErased removes erased content from the Raft log and from derived data after new redactions. The store purges its own copies.
+func (s *Service) purgeErased(ctx context.Context) error {
+	replica := s.replica
+	count := replica.Store.Redactions()
+	if done, err := storewatch.Progress(replica.Store, purgedLogKey); err != nil || done == count {
 		return err
 	}
-	defer s.Store.AwaitLull(ctx.Done(), time.Now())
-	if sh.node != nil {
-		if err := sh.node.Purge(ctx); err != nil {
+	defer replica.Store.AwaitLull(ctx.Done(), time.Now())
+	if s.node != nil {
+		if err := s.node.Purge(ctx); err != nil {
 			return err
 		}
 	}
-	if err := sh.config.PurgeDerived(ctx); err != nil {
+	if err := s.config.PurgeDerived(ctx); err != nil {
 		return err
 	}
-	return storewatch.SetProgress(ctx, s.Store, purgedLog, count)
+	return storewatch.SetProgress(ctx, replica.Store, purgedLogKey, count)
 }

@@ -17,168 +17,171 @@ import (
 	"holdfast/sync/node"
 )
 
-// rebuilding says how far a node is that takes everything over anew, because its data was damaged. It lies in the device's folder, so that a restart goes on
-// with it: a node that has stopped must never vote on its old log again, and one that is free begins with nothing but what only it had.
-type rebuilding struct {
-	Stopped bool `json:"stopped,omitempty"` // its part in the group's log has ended for good
-	Free    bool `json:"free,omitempty"`    // and the group goes on without it
-	Begun   bool `json:"begun,omitempty"`   // and what it held is set aside: the rest comes from the others
+// rebuildState is the progress of a node that fetches all data again because its own was damaged. It is saved in the device folder, so
+// that a restart continues: a stopped node must never vote with its old log again, and a freed node starts empty except for what only
+// it held.
+type rebuildState struct {
+	Stopped bool `json:"stopped,omitempty"` // it has permanently stopped using its Raft log
+	Free    bool `json:"free,omitempty"`    // and the Raft cluster has removed it
+	Begun   bool `json:"begun,omitempty"`   // and its data is set aside; the rest comes from the other nodes
 }
 
-// checkRebuilding is the name of the check that says so.
+// checkRebuilding names the health check of a node that is rebuilding its data.
 const checkRebuilding = "rebuilding"
 
-const rebuildingSentence = "This node's data was damaged. It takes everything over from the other nodes, and has no vote until it is whole. Nothing is lost."
+const rebuildingMessage = "This node's data was damaged. It takes everything over from the other nodes, and has no vote until it is whole. Nothing is lost."
 
-// empties reports whether the store has to begin anew.
-func (r rebuilding) empties() bool { return r.Free && !r.Begun }
+// needsEmptyStore reports whether the store must be opened empty.
+func (r rebuildState) needsEmptyStore() bool { return r.Free && !r.Begun }
 
-func (s *Replica) rebuildingFile() string { return s.folder.Path("device", "rebuilding.json") }
+func (r *Replica) rebuildStateFile() string { return r.folder.Path("device", "rebuilding.json") }
 
-func (s *Replica) readRebuilding() (rebuilding, error) {
-	var r rebuilding
-	raw, err := os.ReadFile(s.rebuildingFile())
+// loadRebuildState reads the rebuild's progress. An unreadable file counts as a stopped node.
+func (r *Replica) loadRebuildState() (rebuildState, error) {
+	var state rebuildState
+	raw, err := os.ReadFile(r.rebuildStateFile())
 	if errors.Is(err, fs.ErrNotExist) {
-		return r, nil
+		return state, nil
 	}
 	if err == nil {
-		err = json.Unmarshal(raw, &r)
+		err = json.Unmarshal(raw, &state)
 	}
-	if err != nil { // what it says is found out once more; only that the old log is void must not be forgotten
-		s.log.Warn("how far this node is with taking everything over cannot be read", "error", err)
-		return rebuilding{Stopped: true}, nil
+	if err != nil { // the progress can be found out again, but that the old log is void must not be forgotten
+		r.log.Warn("how far this node is with taking everything over cannot be read", "error", err)
+		return rebuildState{Stopped: true}, nil
 	}
-	return r, nil
+	return state, nil
 }
 
-func (s *Replica) noteRebuilding(r rebuilding) error {
-	if r == (rebuilding{}) {
-		return errors.Join(os.Remove(s.rebuildingFile()), diskfile.SyncFolder(s.folder.Path("device")))
+// saveRebuildState saves the rebuild's progress. The zero state removes the file.
+func (r *Replica) saveRebuildState(state rebuildState) error {
+	if state == (rebuildState{}) {
+		return errors.Join(os.Remove(r.rebuildStateFile()), diskfile.SyncFolder(r.folder.Path("device")))
 	}
-	raw, err := json.Marshal(r)
+	raw, err := json.Marshal(state)
 	if err != nil {
 		return err
 	}
-	return diskfile.Replace(s.rebuildingFile(), raw, 0o600)
+	return diskfile.Replace(r.rebuildStateFile(), raw, 0o600)
 }
 
-// SetDamagedLogAside follows a store that was begun anew: the log that belongs to what it held goes aside.
-func (s *Replica) SetDamagedLogAside(context.Context) error {
-	if !s.rebuild.empties() {
+// SetDamagedLogAside moves the Raft log aside if the store was just emptied for a rebuild.
+func (r *Replica) SetDamagedLogAside(context.Context) error {
+	if !r.rebuild.needsEmptyStore() {
 		return nil
 	}
-	aside := s.folder.Path(datafolder.RaftLogAsidePrefix + s.wall().UTC().Format("20060102T150405.000"))
-	if err := diskfile.Rename(s.folder.Path("raft"), aside); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	aside := r.folder.Path(datafolder.RaftLogAsidePrefix + r.wall().UTC().Format("20060102T150405.000"))
+	if err := diskfile.Rename(r.folder.Path("raft"), aside); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fault.Wrap(
 			err,
 			diskfile.Code(err),
 			"program.beginAnew",
-			"The damaged log of this node could not be put aside. Check the permissions of "+s.folder.Path("raft")+", then start it again.",
+			"The damaged log of this node could not be put aside. Check the permissions of "+r.folder.Path("raft")+", then start it again.",
 		)
 	}
-	s.rebuild.Begun = true
-	return s.noteRebuilding(s.rebuild)
+	r.rebuild.Begun = true
+	return r.saveRebuildState(r.rebuild)
 }
 
 const (
-	// wholeTick is how often a node looks whether its own data is damaged.
-	wholeTick = 5 * time.Second
-	// leaveTick is how often one that is damaged asks the others to go on without it.
-	leaveTick = time.Second
+	// healthCheckInterval is how often a node checks its own data for damage, and a device checks for divergence.
+	healthCheckInterval = 5 * time.Second
+	// leaveRetryInterval is how often a damaged node asks the others to remove it.
+	leaveRetryInterval = time.Second
 )
 
-// keepWhole heals this node: where its disk has damaged the database, the site is entered again, which sets that part aside; where it lacks what the others
-// AwaitCommit on, it takes everything over from them.
-func (sh *Service) keepWhole(life context.Context) {
-	wait := leaveTick // what the start has found
+// watchForDamage repairs this node. If the database is damaged, it restarts the site, which sets the damaged part aside. If the node
+// lacks commits that it should have, it leaves the Raft cluster and fetches everything again.
+func (s *Service) watchForDamage(life context.Context) {
+	wait := leaveRetryInterval // short at first, for damage that the start has found
 	for {
 		select {
 		case <-life.Done():
 			return
 		case <-time.After(wait):
 		}
-		if wait = wholeTick; sh.rebuilds() {
-			wait = leaveTick
+		if wait = healthCheckInterval; s.isRebuilding() {
+			wait = leaveRetryInterval
 		}
-		switch damage := sh.node.Err(); {
+		switch damage := s.node.Err(); {
 		case fault.Is(damage, node.Parted):
-			if err := sh.askToLeave(life, false); err != nil {
-				sh.log.Info("the others cannot do without this node's vote yet", "error", err)
-				wait = leaveTick
+			if err := s.requestRemoval(life, false); err != nil {
+				s.log.Info("the others cannot do without this node's vote yet", "error", err)
+				wait = leaveRetryInterval
 				continue
 			}
-			if err := sh.node.Close(); err != nil {
-				sh.log.Warn("this node's part in the group's log did not end in good order", "error", err)
+			if err := s.node.Close(); err != nil {
+				s.log.Warn("this node's part in the group's log did not end in good order", "error", err)
 			}
-			sh.leaveGroup(life)
+			s.leaveAndRebuild(life)
 			return
-		case fault.Is(damage, fault.Corrupt), sh.replica.Store.Health().Decayed:
-			sh.log.Warn("the database is damaged; this node sets that part aside")
-			sh.config.Restart()
+		case fault.Is(damage, fault.Corrupt), s.replica.Store.Health().Decayed:
+			s.log.Warn("the database is damaged; this node sets that part aside")
+			s.config.Restart()
 			return
-		case sh.rebuilds() && sh.votes():
-			if err := sh.replica.noteRebuilding(rebuilding{}); err != nil {
-				sh.log.Warn("that this node is whole again could not be noted", "error", err)
+		case s.isRebuilding() && s.isVoter():
+			if err := s.replica.saveRebuildState(rebuildState{}); err != nil {
+				s.log.Warn("that this node is whole again could not be noted", "error", err)
 				continue
 			}
-			sh.log.Info("this node is whole and has its vote again")
-			sh.whole.Store(true)
+			s.log.Info("this node is whole and has its vote again")
+			s.rebuilt.Store(true)
 		}
 	}
 }
 
-// rebuilds reports whether this node has left the vote and is not whole again.
-func (sh *Service) rebuilds() bool { return sh.replica.rebuild.Stopped && !sh.whole.Load() }
+// isRebuilding reports whether this node has given up its vote and has not regained it.
+func (s *Service) isRebuilding() bool { return s.replica.rebuild.Stopped && !s.rebuilt.Load() }
 
-// votes reports whether this node has a vote.
-func (sh *Service) votes() bool {
-	members, err := sh.node.Members()
+// isVoter reports whether this node is a voter.
+func (s *Service) isVoter() bool {
+	members, err := s.node.Members()
 	if err != nil {
 		return false
 	}
-	own, in := find(members, sh.device.ID())
+	own, in := findMember(members, s.device.ID())
 	return in && own.Voter
 }
 
-// leaveGroup has this node, whose part in the group's log has ended, taken out of the group, and begins anew as a member that has nothing yet.
-func (sh *Service) leaveGroup(life context.Context) {
-	err := sh.replica.noteRebuilding(rebuilding{Stopped: true})
-	for told := ""; ; {
+// leaveAndRebuild asks the leader to remove this stopped node until that succeeds, and then restarts the site with an empty store.
+func (s *Service) leaveAndRebuild(life context.Context) {
+	err := s.replica.saveRebuildState(rebuildState{Stopped: true})
+	for reported := ""; ; {
 		if err == nil {
-			err = sh.askToLeave(life, true)
+			err = s.requestRemoval(life, true)
 		}
 		if err == nil {
-			err = sh.replica.noteRebuilding(rebuilding{Stopped: true, Free: true})
+			err = s.replica.saveRebuildState(rebuildState{Stopped: true, Free: true})
 		}
 		if err == nil {
-			sh.config.Restart()
+			s.config.Restart()
 			return
 		}
-		if said := fault.SentenceOf(err); said != told && life.Err() == nil {
-			told = said
-			sh.log.Warn("this node cannot begin anew yet", "error", err)
+		if message := fault.SentenceOf(err); message != reported && life.Err() == nil {
+			reported = message
+			s.log.Warn("this node cannot begin anew yet", "error", err)
 		}
 		select {
 		case <-life.Done():
 			return
-		case <-time.After(leaveTick):
+		case <-time.After(leaveRetryInterval):
 		}
 		err = nil
 	}
 }
 
-// askToLeave asks the nodes that this one knows, one after the other, until the leader has answered.
-func (sh *Service) askToLeave(ctx context.Context, stopped bool) error {
+// requestRemoval asks each known node in turn, following redirects to the leader, until the leader has agreed.
+func (s *Service) requestRemoval(ctx context.Context, stopped bool) error {
 	failed := error(fault.New(fault.Unavailable, "program.askToLeave", "No other node is known to take everything over from."))
-	own := sh.device.ID()
-	for _, peer := range sh.introductions() {
+	own := s.device.ID()
+	for _, peer := range s.knownPeers() {
 		if peer.Role != enrol.Node || peer.Device == own {
 			continue
 		}
 		for _, address := range peer.Addresses {
-			leader, err := node.AskToLeave(ctx, sh.dialer, address, stopped)
-			if err == nil && leader != "" && !slices.Contains(sh.Addresses(), leader) {
-				leader, err = node.AskToLeave(ctx, sh.dialer, leader, stopped)
+			leader, err := node.AskToLeave(ctx, s.dialer, address, stopped)
+			if err == nil && leader != "" && !slices.Contains(s.Addresses(), leader) {
+				leader, err = node.AskToLeave(ctx, s.dialer, leader, stopped)
 			}
 			if err == nil && leader == "" {
 				return nil
@@ -191,17 +194,17 @@ func (sh *Service) askToLeave(ctx context.Context, stopped bool) error {
 	return failed
 }
 
-// hasOtherNodes reports whether this node knows others.
-func (s *Replica) hasOtherNodes() bool {
-	nodes, err := s.admittedNodes()
+// hasOtherNodes reports whether the cluster has more than one admitted node.
+func (r *Replica) hasOtherNodes() bool {
+	nodes, err := r.admittedNodes()
 	return err == nil && len(nodes) > 1
 }
 
-// soleNode reports whether an undamaged database shows this device as the cluster's only node.
-func (s *Replica) soleNode() bool {
-	if aside, err := s.Store.Incomplete(); err != nil || aside != "" {
+// isSoleNode reports whether an undamaged database shows this device as the cluster's only node.
+func (r *Replica) isSoleNode() bool {
+	if aside, err := r.Store.Incomplete(); err != nil || aside != "" {
 		return false
 	}
-	nodes, err := s.admittedNodes()
-	return err == nil && len(nodes) == 1 && record.DeviceID(nodes[0].ID) == s.device.ID()
+	nodes, err := r.admittedNodes()
+	return err == nil && len(nodes) == 1 && record.DeviceID(nodes[0].ID) == r.device.ID()
 }

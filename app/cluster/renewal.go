@@ -8,22 +8,22 @@ import (
 	"holdfast/sync/enrol"
 )
 
-// renewalTick is how often a device looks whether its certificate is to be renewed, renewalAgain how long it waits after an attempt in vain;
-// renewalTime bounds one attempt.
+// A device checks every renewalCheckInterval whether its certificate is due for renewal, and waits renewalRetryInterval after a
+// failure. renewalTimeout limits one attempt.
 const (
-	renewalTick  = time.Hour
-	renewalAgain = 5 * time.Minute
-	renewalTime  = time.Minute
+	renewalCheckInterval = time.Hour
+	renewalRetryInterval = 5 * time.Minute
+	renewalTimeout       = time.Minute
 )
 
-// keepRenewed renews this device's certificate while it runs: the next connection shows the new one, nothing restarts.
-func (sh *Service) keepRenewed(life context.Context) {
+// watchCertificate renews this device's certificate when it is due. New connections use the new one; nothing restarts.
+func (s *Service) watchCertificate(life context.Context) {
 	for {
-		wait := renewalTick
-		if sh.replica.Trust.RenewalDue(sh.wall()) {
-			if err := sh.RenewCertificate(life); err != nil && life.Err() == nil {
-				sh.log.Warn("the certificate of this device could not be renewed yet", "error", err)
-				wait = renewalAgain
+		wait := renewalCheckInterval
+		if s.replica.Trust.RenewalDue(s.wall()) {
+			if err := s.RenewCertificate(life); err != nil && life.Err() == nil {
+				s.log.Warn("the certificate of this device could not be renewed yet", "error", err)
+				wait = renewalRetryInterval
 			}
 		}
 		timer := time.NewTimer(wait)
@@ -36,37 +36,37 @@ func (sh *Service) keepRenewed(life context.Context) {
 	}
 }
 
-// RenewCertificate asks for a new certificate: at the given addresses first, then at the nodes that this device knows, itself among them.
-func (sh *Service) RenewCertificate(ctx context.Context, at ...string) error {
-	ctx, cancel := context.WithTimeout(ctx, renewalTime)
+// RenewCertificate requests a new certificate, first at the given addresses and then from the known nodes, including this device.
+func (s *Service) RenewCertificate(ctx context.Context, at ...string) error {
+	ctx, cancel := context.WithTimeout(ctx, renewalTimeout)
 	defer cancel()
-	trust := sh.replica.Trust
+	trust := s.replica.Trust
 	addresses := slices.Clone(at)
-	for _, peer := range sh.introductions() {
+	for _, peer := range s.knownPeers() {
 		if peer.Role == enrol.Node {
 			addresses = append(addresses, peer.Addresses...)
 		}
 	}
 	renewed, err := enrol.Applicant{
-		Device: trust.Device(), Name: trust.Identity().Name, Addresses: sh.Addresses(), Hosts: []string{"localhost", "127.0.0.1"},
-		Wall: sh.wall, Random: sh.random,
+		Device: trust.Device(), Name: trust.Identity().Name, Addresses: s.Addresses(), Hosts: []string{"localhost", "127.0.0.1"},
+		Wall: s.wall, Random: s.random,
 	}.Renew(ctx, trust.Membership(), addresses)
 	if err != nil {
 		return err
 	}
-	if err := enrol.SaveMembership(sh.folder.Path("device", "membership.json"), renewed.Membership); err != nil {
+	if err := enrol.SaveMembership(s.folder.Path("device", "membership.json"), renewed.Membership); err != nil {
 		return err
 	}
 	return trust.Replace(renewed.Membership)
 }
 
-// Reconnect reaches the nodes of this device's cluster where they are now. Who was away for longer than a certificate lasts gets a new one there first: without
-// it nobody would talk to them.
-func (sh *Service) Reconnect(ctx context.Context, addresses []string) error {
-	if sh.replica.Trust.RenewalDue(sh.wall()) {
-		if err := sh.RenewCertificate(ctx, addresses...); err != nil {
+// Reconnect connects to the cluster's nodes at new addresses. A certificate that is due or has expired is renewed there first, because
+// no node would accept it.
+func (s *Service) Reconnect(ctx context.Context, addresses []string) error {
+	if s.replica.Trust.RenewalDue(s.wall()) {
+		if err := s.RenewCertificate(ctx, addresses...); err != nil {
 			return err
 		}
 	}
-	return sh.syncer.Call(ctx, addresses...)
+	return s.syncer.Call(ctx, addresses...)
 }

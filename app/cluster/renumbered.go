@@ -13,7 +13,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// checkRenumbered is the name of the check that renumberedChecks gives.
+// checkRenumbered names the notice that a recovery has renumbered records.
 const checkRenumbered = "records_renumbered"
 
 // renumberings caches when recoveries renumbered records, because finding out reads their histories.
@@ -23,10 +23,10 @@ type renumberings struct {
 	times    []time.Time // the latest one of each record
 }
 
-// renumberedChecks says for a week that a recovery has renumbered records. It relies on the records alone, so every device that holds them
-// says it.
-func (s *Replica) renumberedChecks(ctx context.Context) []api.Check {
-	count := s.renumberedCount(ctx)
+// renumberedChecks returns a notice for one week after a recovery has renumbered records. It relies on the records alone, so every
+// device that holds them shows it.
+func (r *Replica) renumberedChecks(ctx context.Context) []api.Check {
+	count := r.renumberedCount(ctx)
 	if count == 0 {
 		return nil
 	}
@@ -38,39 +38,39 @@ func (s *Replica) renumberedChecks(ctx context.Context) []api.Check {
 }
 
 // renumberedCount counts the records that recoveries renumbered in the last week.
-func (s *Replica) renumberedCount(ctx context.Context) (count int) {
-	cache := &s.renumbered
-	if s.Book.Generation() == 0 {
+func (r *Replica) renumberedCount(ctx context.Context) (count int) {
+	cache := &r.renumbered
+	if r.Book.Generation() == 0 {
 		return 0
 	}
 	cache.mu.Lock()
 	defer cache.mu.Unlock()
-	if revision := s.Tables.FormerNumbersRevision(); revision != cache.revision {
-		times, err := s.renumberingTimes(ctx)
-		s.try(ctx, "the renumbered records could not be read", err)
+	if revision := r.Tables.FormerNumbersRevision(); revision != cache.revision {
+		times, err := r.renumberingTimes(ctx)
+		r.warnOnError(ctx, "the renumbered records could not be read", err)
 		if err == nil {
 			cache.revision, cache.times = revision, times
 		}
 	}
-	now := s.wall()
+	now := r.wall()
 	for _, at := range cache.times {
-		if now.Sub(at).Abs() <= putBackTold {
+		if now.Sub(at).Abs() <= restoreNoticePeriod {
 			count++
 		}
 	}
 	return count
 }
 
-// renumberingTimes gives when a recovery last renumbered each record. Imports and moves between sites leave former numbers too, and do not
-// count.
-func (s *Replica) renumberingTimes(ctx context.Context) ([]time.Time, error) {
+// renumberingTimes returns when a recovery last renumbered each record. Imports and moves between sites also leave former numbers, but
+// do not count.
+func (r *Replica) renumberingTimes(ctx context.Context) ([]time.Time, error) {
 	var times []time.Time
-	for _, one := range s.Tables.Renumbered() {
+	for _, one := range r.Tables.Renumbered() {
 		site := one.Row.Space.Site()
 		if site != "" && !slices.ContainsFunc(one.Former, func(number string) bool { return strings.Contains(number, "-"+site+"-") }) {
 			continue // this spares reading the history of every imported ticket
 		}
-		history, err := s.Store.History(ctx, one.Row.ID)
+		history, err := r.Store.History(ctx, one.Row.ID)
 		if err != nil {
 			return nil, err
 		}

@@ -13,24 +13,25 @@ import (
 	"holdfast/backend/core/diskfile"
 )
 
-// checkMended is the name of the check that says that small files of the data folder were damaged and are whole again.
-const checkMended = "mended"
+// checkFilesRepaired names the notice that small files of the data folder were damaged and repaired.
+const checkFilesRepaired = "mended"
 
-// mendedFilesName is the named value that holds which of them people were told of, and when.
-const mendedFilesName = "files/mended"
+// repairedFilesKey is the metadata key of the files that users were told about, and when.
+const repairedFilesKey = "files/mended"
 
-type mendedFiles struct {
+type repairedFiles struct {
 	At    time.Time `json:"at"`
 	Files []string  `json:"files"` // each with the time at which it was damaged
 }
 
-// NoteRepairedFiles notes what has taken the place of a damaged file at this start. Whoever starts the program next may not be who has them mended.
-func (s *Replica) NoteRepairedFiles(ctx context.Context) error {
+// NoteRepairedFiles records which damaged files were replaced by their spare copies. It is saved because the start that repairs them
+// may not be one that a user sees.
+func (r *Replica) NoteRepairedFiles(ctx context.Context) error {
 	var there []string
 	for _, part := range []string{"device", "store"} {
-		entries, err := os.ReadDir(s.folder.Path(part))
+		entries, err := os.ReadDir(r.folder.Path(part))
 		if err != nil {
-			return nil // whoever needs the folder says so
+			return nil // the code that needs the folder reports the error
 		}
 		for _, entry := range entries {
 			name, damaged := strings.CutSuffix(entry.Name(), diskfile.DamagedEnding)
@@ -39,41 +40,41 @@ func (s *Replica) NoteRepairedFiles(ctx context.Context) error {
 			}
 		}
 	}
-	told := s.mendedFiles()
-	if !slices.ContainsFunc(there, func(file string) bool { return !slices.Contains(told.Files, file) }) {
+	reported := r.loadRepairedFiles()
+	if !slices.ContainsFunc(there, func(file string) bool { return !slices.Contains(reported.Files, file) }) {
 		return nil
 	}
-	s.log.Warn("small files of the data folder were damaged; their spares took their places", "files", there)
-	raw, err := json.Marshal(mendedFiles{At: s.wall(), Files: there})
+	r.log.Warn("small files of the data folder were damaged; their spares took their places", "files", there)
+	raw, err := json.Marshal(repairedFiles{At: r.wall(), Files: there})
 	if err != nil {
 		return err
 	}
-	return s.Store.SetMeta(ctx, mendedFilesName, raw)
+	return r.Store.SetMeta(ctx, repairedFilesKey, raw)
 }
 
-func (s *Replica) mendedFiles() (told mendedFiles) {
-	raw, err := s.Store.Meta(mendedFilesName)
+func (r *Replica) loadRepairedFiles() (reported repairedFiles) {
+	raw, err := r.Store.Meta(repairedFilesKey)
 	if err == nil && len(raw) > 0 {
-		err = json.Unmarshal(raw, &told)
+		err = json.Unmarshal(raw, &reported)
 	}
 	if err != nil {
-		s.log.Warn("which files were damaged cannot be told", "error", err)
+		r.log.Warn("which files were damaged cannot be told", "error", err)
 	}
-	return told
+	return reported
 }
 
-// mendedChecks tells people for a day.
-func (s *Replica) mendedChecks() []api.Check {
-	told := s.mendedFiles()
-	if len(told.Files) == 0 || s.wall().Sub(told.At).Abs() > mendedTold {
+// repairedFileChecks returns a notice for one day after files were repaired.
+func (r *Replica) repairedFileChecks() []api.Check {
+	reported := r.loadRepairedFiles()
+	if len(reported.Files) == 0 || r.wall().Sub(reported.At).Abs() > repairNoticePeriod {
 		return nil
 	}
 	return []api.Check{{
-		Name: checkMended,
+		Name: checkFilesRepaired,
 		Sentence: "Small files of this device's data folder were damaged, as by a power cut, and are whole again. Nothing is missing. " +
 			"You are told for a day; should it come back, have the disk checked.",
 	}}
 }
 
-// mendedTold is how long people are told of repaired files.
-const mendedTold = 24 * time.Hour
+// repairNoticePeriod is how long users are told about repaired files.
+const repairNoticePeriod = 24 * time.Hour

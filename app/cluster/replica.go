@@ -44,8 +44,8 @@ type Replica struct {
 	Desk   *desk.Desk
 	Tables *query.Tables
 
-	clock      *ownClock
-	rebuild    rebuilding
+	clock      *correctedClock
+	rebuild    rebuildState
 	renumbered renumberings
 	recovered  chan struct{}               // holds a value after a new recovery has become known
 	inactive   atomic.Pointer[func() bool] // whether a node said that this device's person is inactive; nil until sync starts
@@ -62,60 +62,60 @@ type ReplicaConfig struct {
 // OpenReplica opens the store, empty if the node has to rebuild its data. The caller closes Store.
 func OpenReplica(ctx context.Context, c ReplicaConfig) (*Replica, error) {
 	f := c.Folder
-	s := &Replica{
+	r := &Replica{
 		environment: environment{folder: f, device: f.Device, server: c.Server, wall: f.Wall, random: f.Random, log: f.Log},
-		clock:       &ownClock{wall: f.Wall},
+		clock:       &correctedClock{wall: f.Wall},
 	}
 	var err error
-	s.Roster = &Roster{refounder: s.Refounder}
-	if s.Trust, err = enrol.NewCredentials(s.device, c.Membership, s.Roster.standing); err != nil {
+	r.Roster = &Roster{isLatestFounder: r.IsLatestFounder}
+	if r.Trust, err = enrol.NewCredentials(r.device, c.Membership, r.Roster.statusOf); err != nil {
 		return nil, err
 	}
-	s.Roster.trust = s.Trust
-	if s.rebuild, err = s.readRebuilding(); err != nil {
+	r.Roster.trust = r.Trust
+	if r.rebuild, err = r.loadRebuildState(); err != nil {
 		return nil, err
 	}
 	config := f.StoreConfig(c.Kinds)
-	config.Wall, config.Afresh = s.clock.now, s.rebuild.empties()
-	if s.Store, err = store.Open(ctx, config); err != nil {
+	config.Wall, config.Afresh = r.clock.now, r.rebuild.needsEmptyStore()
+	if r.Store, err = store.Open(ctx, config); err != nil {
 		return nil, datafolder.ExplainWrongKey(err)
 	}
-	s.Roster.store = s.Store
-	return s, nil
+	r.Roster.store = r.Store
+	return r, nil
 }
 
 // DeskStore returns the store as the desk should read it: it knows the roles of this device's person even while the database is being
 // rebuilt, and shows that person as inactive once a node has said so.
-func (s *Replica) DeskStore() (desk.Store, error) {
-	kept, err := keepRoles(s.Store, s.Actor().Person, s.folder.Path("device", "roles"), s.log)
+func (r *Replica) DeskStore() (desk.Store, error) {
+	kept, err := newRoleCachingStore(r.Store, r.Actor().Person, r.folder.Path("device", "roles"), r.log)
 	if err != nil {
 		return nil, err
 	}
-	return reportedInactive{kept, s}, nil
+	return inactiveOverlay{kept, r}, nil
 }
 
 // LastRecovery returns when the cluster was last recovered, or the zero time if it never was.
-func (s *Replica) LastRecovery() time.Time {
-	recoveries := s.Book.Lineage()
+func (r *Replica) LastRecovery() time.Time {
+	recoveries := r.Book.Lineage()
 	if len(recoveries) == 0 {
 		return time.Time{}
 	}
 	return time.Unix(recoveries[len(recoveries)-1].Begun, 0)
 }
 
-// Actor is the person of this device. A node that is nobody's acts for the system.
-func (s *Replica) Actor() desk.Actor {
-	identity := s.Trust.Identity()
+// Actor returns the person of this device. A node that belongs to nobody acts as the system.
+func (r *Replica) Actor() desk.Actor {
+	identity := r.Trust.Identity()
 	return desk.Actor{Person: identity.Person, Site: identity.Site()}
 }
 
-// AwaitCommit waits until the group has decided an edit.
-func (s *Replica) AwaitCommit(ctx context.Context, edit record.EditID) error {
+// AwaitCommit waits until an edit is committed. It fails if the edit is parked, and with fault.Unavailable if ctx ends first.
+func (r *Replica) AwaitCommit(ctx context.Context, edit record.EditID) error {
 	if edit.IsZero() {
 		return nil
 	}
-	err := storewatch.Until(ctx, s.Store, func() (bool, error) {
-		outcome, decided := s.Store.Outcome(edit)
+	err := storewatch.Until(ctx, r.Store, func() (bool, error) {
+		outcome, decided := r.Store.Outcome(edit)
 		if decided && (outcome.Result == record.Parked || outcome.Result == record.Poison) {
 			return false, fault.New(fault.Internal, "program.agreed", cmp.Or(reasonOf(outcome), "The first change of this site was refused."))
 		}
@@ -139,31 +139,31 @@ func reasonOf(outcome *record.Outcome) string {
 	return outcome.Reason.Sentence
 }
 
-// firstSyncTime bounds how long a device that joined waits for its first records.
-const firstSyncTime = time.Minute
+// firstSyncTimeout limits how long a device that has joined waits for its first records.
+const firstSyncTimeout = time.Minute
 
-// AwaitFirstSync waits until the organisation's first records are here, so that the first screen knows who works here. A peer that goes away
-// meanwhile stops nothing: the rest follows when it is back.
-func (s *Replica) AwaitFirstSync(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(ctx, firstSyncTime)
+// AwaitFirstSync waits until the organisation's first records have arrived, so that the first screen knows who the user is. A timeout
+// is no error: the rest arrives when a peer is back.
+func (r *Replica) AwaitFirstSync(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, firstSyncTimeout)
 	defer cancel()
 	var unreadable error
-	_ = storewatch.Until(ctx, s.Store, func() (bool, error) { // neither the end of ctx nor that of the store is a fault here
-		if s.Store.Frontier(record.Organisation).Commit == 0 {
+	_ = storewatch.Until(ctx, r.Store, func() (bool, error) { // neither the end of ctx nor that of the store is a fault here
+		if r.Store.Frontier(record.Organisation).Commit == 0 {
 			return false, nil
 		}
-		person := s.Actor().Person
+		person := r.Actor().Person
 		var state *record.State
-		state, unreadable = s.Store.View(person)
+		state, unreadable = r.Store.View(person)
 		return unreadable != nil || state != nil || person == (record.ID{}), nil
 	})
 	return unreadable
 }
 
-// HasPendingEditsOf reports whether something that a device wrote is tentative here.
-func (s *Replica) HasPendingEditsOf(device record.DeviceID) bool {
-	for _, space := range s.Store.Spaces() {
-		if slices.ContainsFunc(s.Store.Tails(space), func(tail store.Tail) bool { return tail.Incarnation.Device == device }) {
+// HasPendingEditsOf reports whether this replica holds tentative edits of a device.
+func (r *Replica) HasPendingEditsOf(device record.DeviceID) bool {
+	for _, space := range r.Store.Spaces() {
+		if slices.ContainsFunc(r.Store.Tails(space), func(tail store.Tail) bool { return tail.Incarnation.Device == device }) {
 			return true
 		}
 	}

@@ -6,20 +6,21 @@ import (
 	"holdfast/app/api"
 )
 
-// checkPutBack is the name of the check that says so.
-const checkPutBack = "put_back"
+// checkRolledBack names the notice that this device was rolled back to an earlier copy.
+const checkRolledBack = "put_back"
 
-// putBackTold is how long a device says that its data is an earlier copy.
-const putBackTold = 7 * 24 * time.Hour
+// restoreNoticePeriod is how long notices about restored data and renumbered records are shown.
+const restoreNoticePeriod = 7 * 24 * time.Hour
 
-// putBack tells the person of this device that its data was put back to an earlier copy, where others knew of later work of it.
-func (s *Replica) putBack() []api.Check {
-	found, err := s.Store.PutBack()
-	if err != nil || found.Noticed == 0 || s.wall().Sub(found.Noticed.Time()) > putBackTold {
+// rollbackChecks returns a notice if this device's data was replaced by an earlier copy, which peers revealed by holding later edits of
+// it.
+func (r *Replica) rollbackChecks() []api.Check {
+	found, err := r.Store.PutBack()
+	if err != nil || found.Noticed == 0 || r.wall().Sub(found.Noticed.Time()) > restoreNoticePeriod {
 		return nil
 	}
 	return []api.Check{{
-		Name: checkPutBack,
+		Name: checkRolledBack,
 		Sentence: "This device's data was put back to how it was on " + found.Stood.Time().
 			Local().
 			Format("2006-01-02, 15:04") +

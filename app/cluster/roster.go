@@ -15,18 +15,19 @@ import (
 	"holdfast/sync/session"
 )
 
-// roster knows the devices of the cluster: by their committed records, and by the certificates that they showed or that a peer brought along.
+// Roster knows the devices of the cluster from their committed records, and from the certificates that they presented or a peer
+// forwarded.
 type Roster struct {
 	store *store.Store
 	trust *enrol.Credentials
 
-	refounder func(record.DeviceID) bool
+	isLatestFounder func(record.DeviceID) bool
 }
 
-// certificatePrefix is where the certificates of other devices lie among the store's named values.
+// certificatePrefix starts the metadata keys of other devices' certificates.
 const certificatePrefix = "cert/"
 
-// KeyOf gives a device's public key, or nil while the device is not known.
+// KeyOf returns a device's public key, or nil if the device is unknown.
 func (r *Roster) KeyOf(device record.DeviceID) ed25519.PublicKey {
 	if own := r.trust.Device(); own.ID() == device {
 		return own.PublicKey()
@@ -47,7 +48,7 @@ func (r *Roster) KeyOf(device record.DeviceID) ed25519.PublicKey {
 	return key
 }
 
-// Introduce gives what a peer needs to admit a device.
+// Introduce returns the key and certificate that a peer needs to admit a device, or false if either is unknown.
 func (r *Roster) Introduce(device record.DeviceID) (session.Device, bool) {
 	certificate := r.trust.Membership().Certificate
 	if r.trust.Device().ID() != device {
@@ -61,7 +62,7 @@ func (r *Roster) Introduce(device record.DeviceID) (session.Device, bool) {
 	return session.Device{Key: key, Certificate: certificate}, key != nil
 }
 
-// Admit remembers a device whose certificate this cluster's authority signed.
+// Admit saves a device's certificate after checking that this cluster's authority signed it.
 func (r *Roster) Admit(ctx context.Context, device session.Device) error {
 	const op = "program.Admit"
 	identity, err := r.trust.Verify(device.Certificate)
@@ -78,14 +79,14 @@ func (r *Roster) Admit(ctx context.Context, device session.Device) error {
 	return r.store.SetMeta(ctx, certificatePrefix+identity.Device.String(), device.Certificate)
 }
 
-// standing gives what the cluster has decided about a device.
-func (r *Roster) standing(device record.DeviceID) enrol.Standing {
+// statusOf returns a device's status according to the committed records.
+func (r *Roster) statusOf(device record.DeviceID) enrol.Standing {
 	state, err := r.store.Committed(identity.DeviceRecord(device))
 	switch {
 	case err != nil || state == nil:
 		return enrol.Welcome
 	case len(state.Shown(identity.FieldRevoked)) == 0:
-		if r.ofInactivePerson(state) {
+		if r.belongsToInactivePerson(state) {
 			return enrol.Inactive
 		}
 		return enrol.Welcome
@@ -95,23 +96,23 @@ func (r *Roster) standing(device record.DeviceID) enrol.Standing {
 	return enrol.ShutOut
 }
 
-// ofInactivePerson reports whether a device is the desktop of an inactive person. A node serves the site whoever it belongs to, and so
+// belongsToInactivePerson reports whether a device is the desktop of an inactive person. A node serves the site whoever it belongs to, and so
 // does a desktop that has recovered the cluster.
-func (r *Roster) ofInactivePerson(device *record.State) bool {
+func (r *Roster) belongsToInactivePerson(device *record.State) bool {
 	if device.Text(identity.FieldRole) == identity.RoleNode {
 		return false
 	}
 	person, err := r.store.Committed(device.Ref(identity.FieldPerson))
-	return err == nil && person != nil && !identity.Works(person) && !r.refounder(record.DeviceID(device.ID))
+	return err == nil && person != nil && !identity.Works(person) && !r.isLatestFounder(record.DeviceID(device.ID))
 }
 
-// revoked reports whether a device may no longer receive data: it is revoked, or its person is inactive.
-func (r *Roster) revoked(device record.DeviceID) bool { return r.standing(device) != enrol.Welcome }
+// isRevoked reports whether a device may no longer receive data: it is revoked, or its person is inactive.
+func (r *Roster) isRevoked(device record.DeviceID) bool { return r.statusOf(device) != enrol.Welcome }
 
-// ReadersOf gives the keys of the devices that may read a space.
-func (s *Replica) ReadersOf(space record.Space) []ed25519.PublicKey {
+// ReadersOf returns the public keys of the devices that may read a space.
+func (r *Replica) ReadersOf(space record.Space) []ed25519.PublicKey {
 	var keys []ed25519.PublicKey
-	devices := s.Tables.For(identity.Device)
+	devices := r.Tables.For(identity.Device)
 	for offset := 0; ; offset += limit.PageRowsMax {
 		page, err := devices.List(query.Request{Order: query.OrderTitle, Offset: offset, Limit: limit.PageRowsMax})
 		if err != nil || len(page.Rows) == 0 {
@@ -119,36 +120,36 @@ func (s *Replica) ReadersOf(space record.Space) []ed25519.PublicKey {
 		}
 		for _, row := range page.Rows {
 			device := record.DeviceID(row.ID)
-			if key := s.Roster.KeyOf(device); key != nil && s.MayRead(device, space) {
+			if key := r.Roster.KeyOf(device); key != nil && r.MayRead(device, space) {
 				keys = append(keys, key)
 			}
 		}
 	}
 }
 
-// MayRead reports whether a device that the cluster knows may read a space: by its record, or by the certificate that it showed.
-func (s *Replica) MayRead(device record.DeviceID, space record.Space) bool {
-	if s.Roster.revoked(device) {
+// MayRead reports whether a known device may read a space, according to its record or else its certificate.
+func (r *Replica) MayRead(device record.DeviceID, space record.Space) bool {
+	if r.Roster.isRevoked(device) {
 		return false
 	}
-	state, err := s.Store.Committed(identity.DeviceRecord(device))
+	state, err := r.Store.Committed(identity.DeviceRecord(device))
 	if err == nil && state != nil {
 		site := state.Shown(identity.FieldSite).AsText()
 		if space == record.Organisation || state.Shown(identity.FieldRole).AsText() == identity.RoleNode || site != "" && space == record.SiteSpace(site) {
 			return true
 		}
 	}
-	known, is := s.Roster.Introduce(device)
+	known, is := r.Roster.Introduce(device)
 	if !is {
 		return false
 	}
-	identity, err := s.Trust.Verify(known.Certificate)
+	identity, err := r.Trust.Verify(known.Certificate)
 	return err == nil && identity.MayRead(space)
 }
 
-// SitesOf gives the sites that the cluster says a device is for; none while it says nothing.
-func (s *Replica) SitesOf(device record.DeviceID) []string {
-	state, err := s.Store.Committed(identity.DeviceRecord(device))
+// SitesOf returns the sites in a device's committed record, or nil if there is no record yet.
+func (r *Replica) SitesOf(device record.DeviceID) []string {
+	state, err := r.Store.Committed(identity.DeviceRecord(device))
 	if err != nil {
 		return nil
 	}

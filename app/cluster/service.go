@@ -31,10 +31,10 @@ import (
 	"holdfast/sync/transport"
 )
 
-// What the desk's rules want an edit to wait for must be asked for.
+// The node must be able to ask the decider what an edit has to wait for.
 var _ node.Expectant = (*desk.Decider)(nil)
 
-// DefaultListen is where other devices reach this one: on all its addresses, on any free port that is then kept.
+// DefaultListen listens on all addresses, on any free port. The port is then kept for later starts.
 const DefaultListen = ":0"
 
 // Config is what Start needs.
@@ -74,131 +74,132 @@ type Configuration interface {
 	VerifyAndRepair(context.Context) error
 }
 
-// sharing is all that connects this device with others: its port, the group it may be a member of, and the sessions with its peers.
+// Service connects this device with others: it owns the port, the Raft member if there is one, and the sync sessions.
 type Service struct {
 	environment
-	config   Config
-	replica  *Replica
-	begun    time.Time // when it came up
-	place    datafolder.Place
-	listener *transport.Listener
-	dialer   *transport.Dialer
-	ledger   *enrol.FileLedger
-	issuer   *enrol.Issuer
-	node     *node.Node          // nil on a desktop that joined a cluster
-	lost     *lostcommit.Tracker // set with node
-	syncer   *syncer.Syncer
-	company  *company
-	backing  sync.Mutex  // one backup at a time: each is proven in the same folder
-	group    sync.Mutex  // one change of who is in the group, and where, at a time
-	compared atomic.Bool // a group of one was compared with what it was before its database was rebuilt
-	whole    atomic.Bool // it has its vote again after it took everything over anew
-	apart    atomic.Pointer[rift]
-	running  sync.WaitGroup
-	closers  []func() error
+	config               Config
+	replica              *Replica
+	startedAt            time.Time // when the service started
+	place                datafolder.Place
+	listener             *transport.Listener
+	dialer               *transport.Dialer
+	ledger               *enrol.FileLedger
+	issuer               *enrol.Issuer
+	node                 *node.Node          // nil on a desktop that joined a cluster
+	lostCommits          *lostcommit.Tracker // set with node
+	syncer               *syncer.Syncer
+	presence             *presenceService
+	backupMu             sync.Mutex  // one backup at a time, because all are verified in the same folder
+	membershipMu         sync.Mutex  // one change of Raft members or their addresses at a time
+	comparedAfterRebuild atomic.Bool // a single node has compared its rebuilt database with its earlier state
+	rebuilt              atomic.Bool // the node is a voter again after a rebuild
+	diverged             atomic.Pointer[divergence]
+	running              sync.WaitGroup
+	closers              []func() error
 }
 
-// Start brings up port, group and sessions, as far as the device's role has them.
+// Start opens the port and starts the sessions and, on a node, the Raft member. If it fails, nothing is left running.
 func Start(ctx context.Context, c Config) (*Service, error) {
-	sh := &Service{environment: c.Replica.environment, config: c, replica: c.Replica, begun: c.Replica.wall()}
-	if err := sh.recall(); err != nil {
+	s := &Service{environment: c.Replica.environment, config: c, replica: c.Replica, startedAt: c.Replica.wall()}
+	if err := s.loadPlace(); err != nil {
 		return nil, err
 	}
 	life, end := context.WithCancel(context.Background())
-	sh.onClose(func() error {
+	s.onClose(func() error {
 		end()
-		sh.running.Wait()
+		s.running.Wait()
 		return nil
 	})
 	steps := []func(context.Context, context.Context) error{
-		sh.joinOwnGeneration, sh.listen, sh.startNode, sh.startSyncer, sh.startIssuer, sh.startTracker,
+		s.joinOwnGeneration, s.listen, s.startNode, s.startSyncer, s.startIssuer, s.startLostCommitTracker,
 	}
 	for _, step := range steps {
 		if err := step(ctx, life); err != nil {
-			return nil, errors.Join(err, sh.Close())
+			return nil, errors.Join(err, s.Close())
 		}
 	}
-	sh.running.Go(func() { sh.keepUp(life) })
-	sh.running.Go(func() {
-		storewatch.OnEachChange(life, sh.replica.Store, sh.log, "what was removed for good is still in a log or an index of this device; it is tried again", sh.purge)
+	s.running.Go(func() { s.runDailyMaintenance(life) })
+	s.running.Go(func() {
+		storewatch.OnEachChange(life, s.replica.Store, s.log, "what was removed for good is still in a log or an index of this device; it is tried again", s.purgeErased)
 	})
-	sh.running.Go(func() {
-		storewatch.OnEachChange(life, sh.replica.Store, sh.log, "that a device was copied could not be noted yet", sh.replica.tellCopies)
+	s.running.Go(func() {
+		storewatch.OnEachChange(life, s.replica.Store, s.log, "that a device was copied could not be noted yet", s.replica.reportClones)
 	})
-	return sh, nil
+	return s, nil
 }
 
-// recall reads the device's place; a new one is a group of its own when it founds a site as a desktop.
-func (sh *Service) recall() error {
-	at, err := sh.folder.LoadPlace()
+// loadPlace reads the device's place. A new desktop starts as embedded, which applies if it founds a site.
+func (s *Service) loadPlace() error {
+	at, err := s.folder.LoadPlace()
 	if errors.Is(err, fs.ErrNotExist) {
-		at = datafolder.Place{Embedded: !sh.server, Generation: sh.replica.Book.Generation()}
+		at = datafolder.Place{Embedded: !s.server, Generation: s.replica.Book.Generation()}
 		err = nil
 	}
-	sh.place = at
-	sh.replica.clock.correct(at.Behind)
+	s.place = at
+	s.replica.clock.setLag(at.Behind)
 	return err
 }
 
-func (sh *Service) remember() error { return sh.folder.SavePlace(sh.place) }
+func (s *Service) savePlace() error { return s.folder.SavePlace(s.place) }
 
-// kept gives the address to listen on: the last one where the person asks for none, the last port where the person asks for any, so that
-// others find this device again.
-func (sh *Service) kept(asked string) string {
-	host, port, err := net.SplitHostPort(asked)
-	if err != nil || port != "0" || sh.place.Listen == "" {
-		return asked
+// listenAddress returns the address to listen on. So that peers find this device again, it reuses the last address if the default was
+// asked for, and the last port if any port was.
+func (s *Service) listenAddress(requested string) string {
+	host, port, err := net.SplitHostPort(requested)
+	if err != nil || port != "0" || s.place.Listen == "" {
+		return requested
 	}
-	if asked == DefaultListen {
-		return sh.place.Listen
+	if requested == DefaultListen {
+		return s.place.Listen
 	}
-	_, last, err := net.SplitHostPort(sh.place.Listen)
+	_, last, err := net.SplitHostPort(s.place.Listen)
 	if err != nil {
-		return asked
+		return requested
 	}
 	return net.JoinHostPort(host, last)
 }
 
-// listen opens the port, and remembers it for the next start.
-func (sh *Service) listen(_, life context.Context) error {
-	sh.dialer = &transport.Dialer{Credentials: sh.replica.Trust, Wall: sh.wall, Entries: EntryFormat()}
-	listener, err := sh.openPort(life)
+// listen opens the port and saves its address for the next start.
+func (s *Service) listen(_, life context.Context) error {
+	s.dialer = &transport.Dialer{Credentials: s.replica.Trust, Wall: s.wall, Entries: EntryFormat()}
+	listener, err := s.openPort(life)
 	if err != nil {
 		return err
 	}
-	sh.listener = listener
-	sh.onClose(listener.Close)
-	sh.place.Listen = listener.Addresses()[0]
-	return sh.remember()
+	s.listener = listener
+	s.onClose(listener.Close)
+	s.place.Listen = listener.Addresses()[0]
+	return s.savePlace()
 }
 
-// openPort takes the port that is reserved for this device, or the one that was kept; where that is taken, it is any free one.
-func (sh *Service) openPort(life context.Context) (*transport.Listener, error) {
-	if reserved := sh.config.TakeReserved(); reserved != nil {
-		return sh.open(life, transport.Config{Socket: reserved})
+// openPort uses the port that was reserved while joining, or else the last one. If that is in use, it falls back to the configured
+// address.
+func (s *Service) openPort(life context.Context) (*transport.Listener, error) {
+	if reserved := s.config.TakeReserved(); reserved != nil {
+		return s.openListener(life, transport.Config{Socket: reserved})
 	}
-	asked := sh.config.Listen
-	address := sh.kept(asked)
-	listener, err := sh.open(life, transport.Config{Addresses: []string{address}})
-	if fault.Is(err, fault.PortInUse) && address != asked {
-		return sh.open(life, transport.Config{Addresses: []string{asked}})
+	requested := s.config.Listen
+	address := s.listenAddress(requested)
+	listener, err := s.openListener(life, transport.Config{Addresses: []string{address}})
+	if fault.Is(err, fault.PortInUse) && address != requested {
+		return s.openListener(life, transport.Config{Addresses: []string{requested}})
 	}
 	return listener, err
 }
 
-func (sh *Service) open(life context.Context, at transport.Config) (*transport.Listener, error) {
+func (s *Service) openListener(life context.Context, at transport.Config) (*transport.Listener, error) {
 	return transport.Listen(life, transport.Config{
-		Addresses: at.Addresses, Socket: at.Socket, Protocols: []string{transport.Session, transport.RaftOf(sh.place.Generation), transport.Leave, transport.Enrolment},
-		Credentials: sh.replica.Trust, Wall: sh.wall, Log: sh.log, Entries: EntryFormat(),
+		Addresses: at.Addresses, Socket: at.Socket, Protocols: []string{transport.Session, transport.RaftOf(s.place.Generation), transport.Leave, transport.Enrolment},
+		Credentials: s.replica.Trust, Wall: s.wall, Log: s.log, Entries: EntryFormat(),
 	})
 }
 
-// EntryFormat gives the newest format of the cluster's log that this program reads.
+// EntryFormat returns the newest format of Raft log entries that this program reads.
 func EntryFormat() uint64 { return uint64(len(node.Formats())) }
 
-// Addresses gives where others reach this device.
-func (sh *Service) Addresses() []string {
-	return Reachable(sh.config.Advertise, sh.listener.Addresses())
+// Addresses returns the addresses at which other devices reach this one.
+func (s *Service) Addresses() []string {
+	return Reachable(s.config.Advertise, s.listener.Addresses())
 }
 
 // Reachable returns the addresses under which others reach a device: the advertised ones, or else the usable forms of those it listens on.
@@ -208,7 +209,7 @@ func Reachable(advertised, listening []string) []string {
 	}
 	var all []string
 	for _, address := range listening {
-		// What listens has an address that can be read; one that others cannot use is left out.
+		// A listener's address always parses; an error means that others cannot use it.
 		if found, err := transport.Reachable(address); err == nil {
 			all = append(all, found...)
 		}
@@ -217,78 +218,81 @@ func Reachable(advertised, listening []string) []string {
 }
 
 // IsNode reports whether this device is enrolled as a node.
-func (s *Replica) IsNode() bool { return s.Trust.Identity().Role == enrol.Node }
+func (r *Replica) IsNode() bool { return r.Trust.Identity().Role == enrol.Node }
 
-func (sh *Service) startNode(ctx, life context.Context) error {
-	if !sh.replica.IsNode() || sh.IsFenced() {
+// startNode starts the Raft member and its background work, if this device is a node of the current generation. A node whose log is
+// damaged starts to rebuild instead.
+func (s *Service) startNode(ctx, life context.Context) error {
+	if !s.replica.IsNode() || s.IsFenced() {
 		return nil
 	}
-	if sh.replica.rebuild.Stopped && !sh.replica.rebuild.Free {
-		sh.running.Go(func() { sh.leaveGroup(life) })
+	if s.replica.rebuild.Stopped && !s.replica.rebuild.Free {
+		s.running.Go(func() { s.leaveAndRebuild(life) })
 		return nil
 	}
-	if sh.place.Embedded && sh.server {
-		if err := sh.openToNodes(); err != nil {
+	if s.place.Embedded && s.server {
+		if err := s.leaveEmbeddedMode(); err != nil {
 			return err
 		}
 	}
-	if err := sh.openTracker(); err != nil {
+	if err := s.openLostCommitTracker(); err != nil {
 		return err
 	}
 	config := node.Config{
-		Stopped: sh.lost.Stopped,
-		Store:   sh.replica.Store, Decider: sh.replica.Desk.Decider(), Device: sh.device.ID(),
-		Dir: sh.folder.Path(
+		Stopped: s.lostCommits.Stopped,
+		Store:   s.replica.Store, Decider: s.replica.Desk.Decider(), Device: s.device.ID(),
+		Dir: s.folder.Path(
 			"raft",
-		), Generation: sh.place.Generation, Key: sh.folder.Key, Wall: sh.wall, Log: sh.log,
+		), Generation: s.place.Generation, Key: s.folder.Key, Wall: s.wall, Log: s.log,
 	}
-	if !sh.place.Embedded {
-		advertised := sh.Addresses()[0]
-		protocol := transport.RaftOf(sh.place.Generation)
-		layer := transport.NewRaftLayer(sh.listener.Protocol(protocol), sh.dialer, protocol, advertised, nil)
+	if !s.place.Embedded {
+		advertised := s.Addresses()[0]
+		protocol := transport.RaftOf(s.place.Generation)
+		layer := transport.NewRaftLayer(s.listener.Protocol(protocol), s.dialer, protocol, advertised, nil)
 		config.Stream, config.Reads = layer, layer.Reads
-		config.Bootstrap, config.Sole = sh.config.Founding || sh.place.Refounds, sh.replica.soleNode
+		config.Bootstrap, config.Sole = s.config.Founding || s.place.Refounds, s.replica.isSoleNode
 	}
 	var err error
-	sh.node, err = node.New(ctx, config)
-	if fault.Is(err, fault.Corrupt) && !sh.place.Embedded && sh.replica.hasOtherNodes() {
-		sh.log.Error("This node cannot go on with its part of the group's log.", "error", err)
-		sh.node = nil
-		sh.running.Go(func() { sh.leaveGroup(life) })
+	s.node, err = node.New(ctx, config)
+	if fault.Is(err, fault.Corrupt) && !s.place.Embedded && s.replica.hasOtherNodes() {
+		s.log.Error("This node cannot go on with its part of the group's log.", "error", err)
+		s.node = nil
+		s.running.Go(func() { s.leaveAndRebuild(life) })
 		return nil
 	}
 	if err != nil {
 		return err
 	}
 	if config.Stream != nil {
-		sh.running.Go(func() { sh.node.ServeLeaving(sh.listener.Protocol(transport.Leave)) })
-		sh.running.Go(func() { sh.keepWhole(life) })
+		s.running.Go(func() { s.node.ServeLeaving(s.listener.Protocol(transport.Leave)) })
+		s.running.Go(func() { s.watchForDamage(life) })
 	}
-	sh.onClose(sh.node.Close)
-	if sh.place.Refounds {
-		sh.place.Refounds = false
-		if err := sh.remember(); err != nil {
+	s.onClose(s.node.Close)
+	if s.place.Refounds {
+		s.place.Refounds = false
+		if err := s.savePlace(); err != nil {
 			return err
 		}
 	}
-	sh.running.Go(func() { sh.keepMembers(life) })
-	sh.config.StartLeaderJobs(life, sh.node, &sh.running)
-	if sh.place.Embedded {
-		sh.awaitLead(ctx)
+	s.running.Go(func() { s.watchMembers(life) })
+	s.config.StartLeaderJobs(life, s.node, &s.running)
+	if s.place.Embedded {
+		s.awaitLeadership(ctx)
 	}
 	return nil
 }
 
-// leadTime bounds how long a start waits for a group of one to lead itself. It takes a fraction of it, and work does not depend on it.
-const leadTime = 2 * time.Second
+// leadershipTimeout limits how long a start waits for an embedded node to elect itself. That normally takes a fraction of it, and no
+// work depends on it.
+const leadershipTimeout = 2 * time.Second
 
-// awaitLead lets a group of one settle, so that the first thing that is said of it is how it stands.
-func (sh *Service) awaitLead(ctx context.Context) {
-	ctx, cancel := context.WithTimeout(ctx, leadTime)
+// awaitLeadership waits for an embedded node to lead, so that its first reported status is the settled one.
+func (s *Service) awaitLeadership(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(ctx, leadershipTimeout)
 	defer cancel()
-	changes, done := sh.node.LeadershipChanges()
+	changes, done := s.node.LeadershipChanges()
 	defer done()
-	for !sh.node.Leader().Self {
+	for !s.node.Leader().Self {
 		select {
 		case <-ctx.Done():
 			return
@@ -297,74 +301,74 @@ func (sh *Service) awaitLead(ctx context.Context) {
 	}
 }
 
-// startIssuer lets a node that holds the authority admit other devices.
-func (sh *Service) startIssuer(_, life context.Context) error {
-	authority, err := enrol.LoadAuthority(sh.folder.Path("device", "authority"), sh.device, sh.random)
+// startIssuer lets a node that holds the cluster's authority admit other devices.
+func (s *Service) startIssuer(_, life context.Context) error {
+	authority, err := enrol.LoadAuthority(s.folder.Path("device", "authority"), s.device, s.random)
 	if fault.Is(err, fault.NotFound) {
 		return nil
 	}
 	if err != nil {
 		return err
 	}
-	if sh.ledger, err = enrol.OpenFileLedger(sh.folder.Path("device", "invites")); err != nil {
+	if s.ledger, err = enrol.OpenFileLedger(s.folder.Path("device", "invites")); err != nil {
 		return err
 	}
-	sh.issuer = enrol.NewIssuer(enrol.IssuerConfig{
-		Authority: authority, Ledger: sh.ledger, Peers: sh.introductions, Recovery: sh.replica.newestRecovery, Revoked: sh.replica.Roster.revoked, Sites: sh.replica.SitesOf,
-		ClaimPerson: sh.replica.claimPerson, Alike: sh.replica.alike, Admitted: sh.replica.admitted, Wall: sh.wall, Random: sh.random, Log: sh.log,
+	s.issuer = enrol.NewIssuer(enrol.IssuerConfig{
+		Authority: authority, Ledger: s.ledger, Peers: s.knownPeers, Recovery: s.replica.latestRecoveryStatement, Revoked: s.replica.Roster.isRevoked, Sites: s.replica.SitesOf,
+		ClaimPerson: s.replica.mayClaimPerson, Alike: s.replica.similarNames, Admitted: s.replica.admitDevice, Wall: s.wall, Random: s.random, Log: s.log,
 	})
-	sh.running.Go(func() {
-		err := sh.issuer.Serve(life, sh.listener.Protocol(transport.Enrolment))
+	s.running.Go(func() {
+		err := s.issuer.Serve(life, s.listener.Protocol(transport.Enrolment))
 		if err != nil && life.Err() == nil && !errors.Is(err, net.ErrClosed) {
-			sh.log.Error("devices can no longer be admitted here", "error", err)
+			s.log.Error("devices can no longer be admitted here", "error", err)
 		}
 	})
 	return nil
 }
 
-func (sh *Service) onClose(end func() error) { sh.closers = append(sh.closers, end) }
+func (s *Service) onClose(end func() error) { s.closers = append(s.closers, end) }
 
 // Close stops the sessions, the Raft member and the port, in that order, and then waits for the background work.
-func (sh *Service) Close() error {
+func (s *Service) Close() error {
 	var errs []error
-	for _, end := range slices.Backward(sh.closers) {
+	for _, end := range slices.Backward(s.closers) {
 		errs = append(errs, end())
 	}
-	sh.closers = nil
+	s.closers = nil
 	return errors.Join(errs...)
 }
 
 // Replica returns the replica that the service runs on.
-func (sh *Service) Replica() *Replica { return sh.replica }
+func (s *Service) Replica() *Replica { return s.replica }
 
 // Node returns this device's Raft member, or nil if it runs none.
-func (sh *Service) Node() *node.Node { return sh.node }
+func (s *Service) Node() *node.Node { return s.node }
 
 // Syncer returns what runs the sessions with other devices.
-func (sh *Service) Syncer() *syncer.Syncer { return sh.syncer }
+func (s *Service) Syncer() *syncer.Syncer { return s.syncer }
 
 // Listener returns the port on which other devices connect.
-func (sh *Service) Listener() *transport.Listener { return sh.listener }
+func (s *Service) Listener() *transport.Listener { return s.listener }
 
 // Presence returns the service that tells who else has a record open.
-func (sh *Service) Presence() api.Company { return sh.company }
+func (s *Service) Presence() api.Company { return s.presence }
 
 // Generation returns the generation of the Raft cluster that this device is a member of, or 0 if that was never recovered.
-func (sh *Service) Generation() uint64 { return sh.place.Generation }
+func (s *Service) Generation() uint64 { return s.place.Generation }
 
 // ConnectedNodes returns the other sync nodes that still belong to the cluster and have a session with this device.
-func (sh *Service) ConnectedNodes() (nodes []record.DeviceID) {
-	for _, peer := range sh.syncer.Status().Peers {
-		if peer.Role == enrol.Node && peer.Connected && !sh.replica.IsExcluded(peer.Device) {
+func (s *Service) ConnectedNodes() (nodes []record.DeviceID) {
+	for _, peer := range s.syncer.Status().Peers {
+		if peer.Role == enrol.Node && peer.Connected && !s.replica.IsExcluded(peer.Device) {
 			nodes = append(nodes, peer.Device)
 		}
 	}
 	return nodes
 }
 
-// Address gives where other devices reach this one.
-func (sh *Service) Address() string {
-	addresses := sh.Addresses()
+// Address returns the first of Addresses, or "".
+func (s *Service) Address() string {
+	addresses := s.Addresses()
 	if len(addresses) == 0 {
 		return ""
 	}

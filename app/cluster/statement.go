@@ -34,7 +34,7 @@ type SignedGeneration struct {
 	LeftBehind int               // nodes, not counting those that were revoked already
 }
 
-// Sign returns the signed statement of a generation that continues from the store as it is.
+// Sign returns the signed statement of a generation that continues from the store's current state.
 func (r *NewGeneration) Sign(ctx context.Context, book *generation.Book, abandoned []record.Frontier) (signed SignedGeneration, err error) {
 	var salt [4]byte
 	if _, err := io.ReadFull(r.Folder.Random, salt[:]); err != nil {
@@ -46,7 +46,7 @@ func (r *NewGeneration) Sign(ctx context.Context, book *generation.Book, abandon
 	newest, room, all := max(book.Generation(), 1), generation.TailsMax, r.Store.Frontiers()
 	for i, f := range all {
 		newest = max(newest, f.Generation)
-		tail, err := r.tailOf(ctx, f, room/(len(all)-i), room)
+		tail, err := r.chainTail(ctx, f, room/(len(all)-i), room)
 		if err != nil {
 			return signed, err
 		}
@@ -62,9 +62,10 @@ func (r *NewGeneration) Sign(ctx context.Context, book *generation.Book, abandon
 	return signed, err
 }
 
-// tailOf gives the chain at each of the newest commits of a space, so that whoever holds others in their place is known to do so: share of them, as far as the
-// log here reaches, or else those that came out of the log of this node, the newest ones if there are more than most.
-func (r *NewGeneration) tailOf(ctx context.Context, now record.Frontier, share, most int) ([]record.Hash, error) {
+// chainTail returns the chain hashes of a space's newest commits, by which a device can tell that it holds different ones. It returns
+// up to share hashes from the store's log. If those do not cover the salvaged commits, it returns the hashes of the newest salvaged
+// commits, up to most.
+func (r *NewGeneration) chainTail(ctx context.Context, now record.Frontier, share, most int) ([]record.Hash, error) {
 	before := r.Before[now.Space]
 	proven, err := r.Store.Chains(ctx, now.Space, share)
 	if err != nil || len(proven) > 0 && uint64(len(proven)) >= now.Commit-min(before.Commit, now.Commit) {
@@ -75,7 +76,7 @@ func (r *NewGeneration) tailOf(ctx context.Context, now record.Frontier, share, 
 	}
 	var tail []record.Hash
 	for at, chain := before.Commit+1, before.Chain; at <= now.Commit; {
-		commits, err := r.Store.Commits(now.Space, at, chainBytes)
+		commits, err := r.Store.Commits(now.Space, at, chainReadBytes)
 		if err != nil || len(commits) == 0 {
 			return nil, err
 		}
@@ -88,16 +89,16 @@ func (r *NewGeneration) tailOf(ctx context.Context, now record.Frontier, share, 
 	return tail[max(0, len(tail)-most):], nil
 }
 
-// chainBytes is how much of a log is read at once to reckon its chain.
-const chainBytes = 1 << 20
+// chainReadBytes is how much of the log is read at once to compute its chain.
+const chainReadBytes = 1 << 20
 
-// otherNodes gives the nodes that the cluster knows, but for this device.
+// otherNodes returns all nodes except this device, and how many of them are not revoked.
 func (r *NewGeneration) otherNodes(ctx context.Context) (others []record.DeviceID, active int, err error) {
 	err = r.Store.EachView(ctx, func(state *record.State) error {
 		device := record.DeviceID(state.ID)
 		if state.Kind == identity.Device && state.Shown(identity.FieldRole).AsText() == identity.RoleNode && device != r.Folder.Device.ID() {
 			others = append(others, device)
-			if len(state.Shown(identity.FieldRevoked)) == 0 { // the others take no part as it is
+			if len(state.Shown(identity.FieldRevoked)) == 0 { // revoked nodes take no part anyway
 				active++
 			}
 		}

@@ -16,146 +16,146 @@ import (
 	"holdfast/sync/transport"
 )
 
-// startSyncer begins to share with peers, unless the person chose to work offline.
-func (sh *Service) startSyncer(ctx, life context.Context) error {
+// startSyncer starts the sync sessions, paused if the user chose to work offline, and the background work that depends on them.
+func (s *Service) startSyncer(ctx, life context.Context) error {
 	config := syncer.Config{
-		Store: sh.replica.Store, Credentials: sh.replica.Trust, Dialer: sh.dialer, Listener: sh.listener.Protocol(transport.Session),
-		Addresses: sh.Addresses, Devices: sh.replica.Roster, Files: sh.config.Files, Paused: sh.config.Prefs.Get().SyncPaused, Wall: sh.wall, Log: sh.log,
+		Store: s.replica.Store, Credentials: s.replica.Trust, Dialer: s.dialer, Listener: s.listener.Protocol(transport.Session),
+		Addresses: s.Addresses, Devices: s.replica.Roster, Files: s.config.Files, Paused: s.config.Prefs.Get().SyncPaused, Wall: s.wall, Log: s.log,
 	}
-	config.Version = sh.config.Version
+	config.Version = s.config.Version
 	met := make(chan struct{}, 1)
-	config.Generations, config.LeftBehind = sh.replica.Book, sh.replica.former
-	if sh.node != nil {
-		config.Group, config.Generation, config.Witness = sh.node, sh.place.Generation, sh.lost.Witness
+	config.Generations, config.LeftBehind = s.replica.Book, s.replica.formerNodes
+	if s.node != nil {
+		config.Group, config.Generation, config.Witness = s.node, s.place.Generation, s.lostCommits.Witness
 	}
-	sh.company = newCompany(sh)
-	config.Foremost, config.Whispered = sh.config.SyncFirst, sh.company.hear
+	s.presence = newPresenceService(s)
+	config.Foremost, config.Whispered = s.config.SyncFirst, s.presence.receive
 	config.Met = func(peer transport.Peer) {
-		sh.company.room.Met()
-		sh.running.Go(func() { sh.compareClocks(life, peer) })
+		s.presence.room.Met()
+		s.running.Go(func() { s.handleClockSkew(life, peer) })
 		select {
 		case met <- struct{}{}:
 		default:
 		}
 	}
 	var err error
-	if sh.syncer, err = syncer.New(ctx, config); err != nil {
+	if s.syncer, err = syncer.New(ctx, config); err != nil {
 		return err
 	}
-	sh.onClose(sh.syncer.Close)
-	sh.replica.inactive.Store(new(sh.syncer.Inactive))
-	sh.running.Go(func() { sh.tellStatus(life) })
-	sh.running.Go(func() { sh.followRecoveries(life) })
-	sh.running.Go(func() { sh.keepVersions(life, met) })
-	sh.running.Go(func() { sh.replica.keepNumbers(life) })
-	sh.running.Go(func() { sh.keepRenewed(life) })
-	sh.running.Go(func() { sh.keepNearby(life) })
-	sh.running.Go(func() { sh.keepCompared(life) })
+	s.onClose(s.syncer.Close)
+	s.replica.inactive.Store(new(s.syncer.Inactive))
+	s.running.Go(func() { s.watchSyncStatus(life) })
+	s.running.Go(func() { s.followRecoveries(life) })
+	s.running.Go(func() { s.watchVersions(life, met) })
+	s.running.Go(func() { s.replica.watchWithdrawnNumbers(life) })
+	s.running.Go(func() { s.watchCertificate(life) })
+	s.running.Go(func() { s.runDiscovery(life) })
+	s.running.Go(func() { s.watchDivergence(life) })
 	return nil
 }
 
-// tellStatus lets the interface know when sharing stands differently.
-func (sh *Service) tellStatus(life context.Context) {
-	changes, done := sh.syncer.Changes()
+// watchSyncStatus notifies the interface whenever the sync status changes, and obeys a request to wipe the device.
+func (s *Service) watchSyncStatus(life context.Context) {
+	changes, done := s.syncer.Changes()
 	defer done()
 	for {
 		select {
 		case <-life.Done():
 			return
 		case <-changes:
-			if sh.obeyWipe() {
+			if s.wipeIfRequested() {
 				return
 			}
-			sh.noteWhole(life)
-			sh.config.Changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true})
+			s.markCompleteIfCaughtUp(life)
+			s.config.Changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true})
 		}
 	}
 }
 
-// noteWhole notes that a replica whose database was rebuilt has caught up with a node, or, as a node, with its group. Whoever is a group of one has nobody to
-// compare with: it is whole if it stands, before anything new is made, where it stood.
-func (sh *Service) noteWhole(ctx context.Context) {
-	status := sh.syncer.Status()
+// markCompleteIfCaughtUp marks a rebuilt database as complete once it has caught up with a node or, on a node, with its Raft cluster. A
+// single node has nobody to compare with: it is complete if, before any new edit, it stands where it stood.
+func (s *Service) markCompleteIfCaughtUp(ctx context.Context) {
+	status := s.syncer.Status()
 	if status.State != syncer.UpToDate {
 		return
 	}
 	caught := slices.ContainsFunc(status.Peers, func(peer syncer.PeerStatus) bool { return peer.Role == enrol.Node && peer.Covered })
-	if sh.node != nil && len(sh.stopped()) == 0 {
-		caught = caught || !sh.alone() || !sh.compared.Load() && sh.replica.Store.CaughtUp()
-		sh.compared.Store(true)
+	if s.node != nil && len(s.haltChecks()) == 0 {
+		caught = caught || !s.isSingleMember() || !s.comparedAfterRebuild.Load() && s.replica.Store.CaughtUp()
+		s.comparedAfterRebuild.Store(true)
 	}
 	if caught {
-		sh.try(ctx, "that the data is whole again could not be noted", sh.replica.Store.Completed(ctx))
+		s.warnOnError(ctx, "that the data is whole again could not be noted", s.replica.Store.Completed(ctx))
 	}
 }
 
-// alone reports whether this device is a group of one.
-func (sh *Service) alone() bool {
-	members, err := sh.node.Members()
+// isSingleMember reports whether this node is the only member of its Raft cluster.
+func (s *Service) isSingleMember() bool {
+	members, err := s.node.Members()
 	return err == nil && len(members) == 1
 }
 
-// checkIncomplete is the name of the check that lacking gives.
+// checkIncomplete names the health check that incompleteDataChecks returns.
 const checkIncomplete = "incomplete"
 
-// lacking says that a group of one was damaged and may lack what was agreed, if that is so.
-func (sh *Service) lacking() []api.Check {
-	if sh.node == nil || !sh.alone() {
+// incompleteDataChecks returns a warning if the only node was damaged and may lack commits.
+func (s *Service) incompleteDataChecks() []api.Check {
+	if s.node == nil || !s.isSingleMember() {
 		return nil
 	}
-	if aside, err := sh.replica.Store.Incomplete(); err != nil || aside == "" || !sh.compared.Load() {
+	if aside, err := s.replica.Store.Incomplete(); err != nil || aside == "" || !s.comparedAfterRebuild.Load() {
 		return nil
 	}
 	return []api.Check{{Name: checkIncomplete, Sentence: "This site's only node was damaged, and a part of what was agreed may be missing. " +
 		"If another device of the site is left, follow \"holdfast runbook rebuild-from-a-laptop\"; if none is, \"holdfast runbook restore\"."}}
 }
 
-// introductions gives whom a joining device should know: this device first.
-func (sh *Service) introductions() []enrol.Peer {
-	identity := sh.replica.Trust.Identity()
+// knownPeers returns the devices that a joining device should know, this one first.
+func (s *Service) knownPeers() []enrol.Peer {
+	identity := s.replica.Trust.Identity()
 	known := []enrol.Peer{{
-		Device: identity.Device, ID: identity.Device.String(), Role: identity.Role, Name: identity.Name, Addresses: sh.Addresses(),
+		Device: identity.Device, ID: identity.Device.String(), Role: identity.Role, Name: identity.Name, Addresses: s.Addresses(),
 	}}
-	if sh.syncer == nil {
+	if s.syncer == nil {
 		return known
 	}
-	return append(known, sh.syncer.Known()...)
+	return append(known, s.syncer.Known()...)
 }
 
-// heldBy gives how far a node says that it is in a space.
-func (sh *Service) heldBy(device record.DeviceID, space record.Space) uint64 {
-	return sh.syncer.Held(device, space)
+// commitHeldBy returns the newest commit of a space that a node has reported holding.
+func (s *Service) commitHeldBy(device record.DeviceID, space record.Space) uint64 {
+	return s.syncer.Held(device, space)
 }
 
-// Status says how sharing stands.
-func (sh *Service) Status() api.SyncStatus {
-	status := sh.syncer.Status()
-	membership := sh.replica.Trust.Membership()
+// Status returns the sync status for the interface.
+func (s *Service) Status() api.SyncStatus {
+	status := s.syncer.Status()
+	membership := s.replica.Trust.Membership()
 	view := api.SyncStatus{
-		Device: api.DeviceSelf{NamedID: api.NamedID{ID: sh.device.ID().String(), Name: sh.replica.Trust.Identity().Name}},
-		State:  string(status.State), Sentence: sentence(&status, sh.config.Zone()), Embedded: sh.place.Embedded && sh.node != nil,
+		Device: api.DeviceSelf{NamedID: api.NamedID{ID: s.device.ID().String(), Name: s.replica.Trust.Identity().Name}},
+		State:  string(status.State), Sentence: statusMessage(&status, s.config.Zone()), Embedded: s.place.Embedded && s.node != nil,
 		Cluster: api.NamedID{ID: membership.Cluster.String(), Name: membership.ClusterName}, Peers: make([]api.Peer, 0, len(status.Peers)),
 	}
-	if view.ShutOut = shutOut(&status); view.ShutOut {
-		view.Sentence = sh.shutOutSentence()
+	if view.ShutOut = isRefusedAsRevoked(&status); view.ShutOut {
+		view.Sentence = s.revokedMessage()
 	}
-	if view.LeftBehind = sh.IsFenced(); view.LeftBehind {
-		view.Sentence = sh.fencedSentence(status.Waiting)
+	if view.LeftBehind = s.IsFenced(); view.LeftBehind {
+		view.Sentence = s.fencedMessage(status.Waiting)
 	}
-	if behind := sh.replica.clock.isBehind(); behind > 0 {
+	if behind := s.replica.clock.lag(); behind > 0 {
 		view.Clock = api.ClockStatus{Suspicious: true, Sentence: fmt.Sprintf(
 			"This computer's clock is %s behind those of the sync nodes. What you write bears their time. Set the clock right.", behind.Round(time.Minute),
 		)}
 	}
-	view.Notices = append(sh.notices(&status), sh.olderNode(status.Peers)...)
+	view.Notices = append(s.notices(&status), s.olderNodeChecks(status.Peers)...)
 	// These warnings take precedence over what the sessions report.
-	if wrong := slices.Concat(sh.stopped(), sh.historyChecks(&status)); len(wrong) > 0 {
+	if wrong := slices.Concat(s.haltChecks(), s.historyChecks(&status)); len(wrong) > 0 {
 		view.Sentence = wrong[0].Sentence
 		if status.State == syncer.UpToDate {
 			view.State = string(syncer.Sharing)
 		}
 	}
-	sh.reportInactive(&view)
+	s.reportInactive(&view)
 	if !status.Since.IsZero() {
 		view.Since = &status.Since
 	}
@@ -163,27 +163,27 @@ func (sh *Service) Status() api.SyncStatus {
 		view.Arriving = &api.Arriving{Records: int(a.Records), Of: int(a.Of), PerSecond: int(a.PerSecond), SecondsLeft: int(a.Left.Seconds())}
 	}
 	for i := range status.Peers {
-		view.Peers = append(view.Peers, sh.peer(&status.Peers[i]))
+		view.Peers = append(view.Peers, s.peerView(&status.Peers[i]))
 	}
 	return view
 }
 
-// notices are the checks that its person should see wherever they work.
-func (sh *Service) notices(status *syncer.Status) []api.Check {
-	configuration, err := sh.config.Configuration.Checks()
+// notices returns the warnings that the user should see on every screen.
+func (s *Service) notices(status *syncer.Status) []api.Check {
+	configuration, err := s.config.Configuration.Checks()
 	if err != nil {
-		sh.log.Warn("what happened to the configuration's folder cannot be told", "error", err)
+		s.log.Warn("what happened to the configuration's folder cannot be told", "error", err)
 	}
 	return slices.Concat(
-		sh.stopped(), sh.historyChecks(status), sh.lacking(), sh.recoveredCommits(), sh.replica.renumberedChecks(context.Background()), sh.replica.putBack(),
-		configuration, sh.replica.mendedChecks(),
+		s.haltChecks(), s.historyChecks(status), s.incompleteDataChecks(), s.recoveredCommitChecks(), s.replica.renumberedChecks(context.Background()), s.replica.rollbackChecks(),
+		configuration, s.replica.repairedFileChecks(),
 	)
 }
 
-func (sh *Service) peer(p *syncer.PeerStatus) api.Peer {
-	known, _ := sh.replica.Tables.Row(record.ID(p.Device)) // its certificate may have an older name
+func (s *Service) peerView(p *syncer.PeerStatus) api.Peer {
+	known, _ := s.replica.Tables.Row(record.ID(p.Device)) // its certificate may have an older name
 	view := api.Peer{
-		Device: p.Device.String(), Name: cmp.Or(known.Title, p.Name), Role: string(p.Role), Address: p.Address, Person: sh.replica.PersonRef(p.Person),
+		Device: p.Device.String(), Name: cmp.Or(known.Title, p.Name), Role: string(p.Role), Address: p.Address, Person: s.replica.PersonRef(p.Person),
 		Connected: p.Connected, Covered: p.Covered,
 	}
 	if !p.LastExchange.IsZero() {
@@ -195,28 +195,28 @@ func (sh *Service) peer(p *syncer.PeerStatus) api.Peer {
 	return view
 }
 
-// shutOutSentence says what came of a device that the cluster has shut out. A desktop can be let in again, a node joins as a new one.
-func (sh *Service) shutOutSentence() string {
-	if sh.replica.IsNode() && !sh.place.Embedded {
+// revokedMessage tells the user that this device was revoked. A desktop can be reinstated; a node must join as a new device.
+func (s *Service) revokedMessage() string {
+	if s.replica.IsNode() && !s.place.Embedded {
 		return "This node was taken out of the group, and nobody shares with it any more. To make it a node again, stop it and run holdfast rejoin with an invite for a node."
 	}
 	return "An administrator shut this device out. Nobody shares with it any more; what is on it is kept. Ask an administrator."
 }
 
-// shutOut reports whether nobody shares with this device because the cluster has shut it out. It is told so by whoever refuses it.
-func shutOut(status *syncer.Status) bool {
+// isRefusedAsRevoked reports whether this device is offline because it was revoked, which it learns from a peer that refuses it.
+func isRefusedAsRevoked(status *syncer.Status) bool {
 	return status.State == syncer.CutOff && slices.ContainsFunc(status.Peers, func(p syncer.PeerStatus) bool {
 		return p.Trouble != nil && p.Trouble.Code == enrol.DeviceRevoked
 	})
 }
 
-// sentence says how sharing stands, as a colleague would.
-func sentence(status *syncer.Status, zone *time.Location) string {
+// statusMessage describes the sync status in one sentence.
+func statusMessage(status *syncer.Status, zone *time.Location) string {
 	switch status.State {
 	case syncer.Sharing:
 		return "Sharing…"
 	case syncer.Waiting:
-		return waiting(status.Waiting) + "."
+		return waitingMessage(status.Waiting) + "."
 	case syncer.CutOff:
 		return "Cut off since " + clockTime(status.Since, zone) + " — everything you do is kept and shared when a peer is back."
 	case syncer.Paused:
@@ -225,7 +225,7 @@ func sentence(status *syncer.Status, zone *time.Location) string {
 	return "Up to date."
 }
 
-func waiting(n int) string {
+func waitingMessage(n int) string {
 	if n == 1 {
 		return "1 change waiting"
 	}
@@ -234,24 +234,24 @@ func waiting(n int) string {
 
 func clockTime(at time.Time, zone *time.Location) string { return at.In(zone).Format("15:04") }
 
-// Pause works offline until Resume, over restarts too.
-func (sh *Service) Pause() error {
-	sh.syncer.Pause()
-	return sh.config.Prefs.Update(func(s *prefs.Settings) { s.SyncPaused = true })
+// Pause stops syncing until Resume, across restarts too.
+func (s *Service) Pause() error {
+	s.syncer.Pause()
+	return s.config.Prefs.Update(func(space *prefs.Settings) { space.SyncPaused = true })
 }
 
-// Resume shares again.
-func (sh *Service) Resume() error {
-	sh.syncer.Resume()
-	return sh.config.Prefs.Update(func(s *prefs.Settings) { s.SyncPaused = false })
+// Resume starts syncing again.
+func (s *Service) Resume() error {
+	s.syncer.Resume()
+	return s.config.Prefs.Update(func(space *prefs.Settings) { space.SyncPaused = false })
 }
 
-// obeyWipe removes this device's data once a node has told it to. It gives false as long as nobody has.
-func (sh *Service) obeyWipe() bool {
-	status := sh.syncer.Status()
+// wipeIfRequested starts erasing this device's data if a node has requested it, and reports whether it did.
+func (s *Service) wipeIfRequested() bool {
+	status := s.syncer.Status()
 	for i := range status.Peers {
 		if trouble := status.Peers[i].Trouble; trouble != nil && trouble.Code == enrol.WipeAsked {
-			sh.config.Wipe()
+			s.config.Wipe()
 			return true
 		}
 	}

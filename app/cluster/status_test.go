@@ -21,7 +21,7 @@ func TestADeviceSaysThatItWasShutOut(t *testing.T) {
 		{"nobody answers", syncer.CutOff, []syncer.PeerStatus{away, {}}, false},
 		{"others still share with it", syncer.UpToDate, []syncer.PeerStatus{{Connected: true}, refused}, false},
 	} {
-		if got := shutOut(&syncer.Status{State: c.state, Peers: c.peers}); got != c.want {
+		if got := isRefusedAsRevoked(&syncer.Status{State: c.state, Peers: c.peers}); got != c.want {
 			t.Errorf("%s: shut out is %v, want %v", c.name, got, c.want)
 		}
 	}

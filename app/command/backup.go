@@ -64,7 +64,7 @@ func (e *environment) restoreCommand() *cobra.Command {
 			done, err := recovery.Restore(
 				c.Context(),
 				program.ForRecovery(program.Config{Data: e.data, Version: e.Version, Keys: e.keys(), Log: e.logger()}),
-				recovery.Restoring{File: args[0], Key: text, Device: device, Encrypt: encrypt, Anyway: anyway},
+				recovery.RestoreOptions{File: args[0], Key: text, Device: device, Encrypt: encrypt, Anyway: anyway},
 			)
 			if err != nil {
 				return err

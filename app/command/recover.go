@@ -43,7 +43,7 @@ func (e *environment) recoverCommand() *cobra.Command {
 			done, err := recovery.Recover(
 				c.Context(),
 				program.ForRecovery(program.Config{Data: e.data, Version: e.Version, Keys: e.keys(), Log: e.logger()}),
-				recovery.Recovering{Key: text, Incomplete: incomplete, Anyway: anyway},
+				recovery.RecoverOptions{Key: text, Incomplete: incomplete, Anyway: anyway},
 			)
 			if err != nil {
 				return err

@@ -48,31 +48,31 @@ type Config struct {
 	Log  *slog.Logger
 }
 
-// configuration is the repository of configuration and runbooks on this device: the published branch, which follows the cluster's branch table, and the draft
-// on top of it.
+// Service manages this device's repository of configuration and runbooks. It has two branches: the published one, which follows the
+// cluster's repository record, and the local draft on top of it.
 type Service struct {
-	env        Config
-	repository *config.Repository
-	force      atomic.Pointer[Version]
-	markdown   *markdown.Renderer
-	mu         sync.Mutex  // one change of draft or published branch at a time
-	publishing sync.Mutex  // one publication at a time; it is held while its outcome is awaited
-	again      atomic.Bool // somebody looks for overtaken publications once publishing is free
-	// refused says why the published version is not in force; "" when it is.
+	env            Config
+	repository     *config.Repository
+	current        atomic.Pointer[Version]
+	markdown       *markdown.Renderer
+	mu             sync.Mutex  // one change of draft or published branch at a time
+	publishMu      sync.Mutex  // one publication at a time; held while its outcome is awaited
+	retryRequested atomic.Bool // overtaken publications must be looked for once publishing is free
+	// refused says why the published version is not in force, or is "" if it is.
 	refused atomic.Pointer[string]
-	// news holds a value after another version came into force than the one that what is derived was derived by.
-	news   chan struct{}
-	former formerRules
+	// changed holds a value after another version has come into force, so that derived data is recomputed.
+	changed         chan struct{}
+	formerRulebooks rulebookCache
 }
 
-// Version is the configuration that the desk works by.
+// Version is one loaded version of the configuration.
 type Version struct {
 	Commit   config.Hash
 	at       time.Time
 	Tree     config.Tree
 	Value    *config.Configuration
 	rulebook *desk.Rulebook
-	// published gives the versions that were published, this one the last; read when somebody asks first.
+	// published returns the published versions up to this one. They are read on first use.
 	published func() []publication
 }
 
@@ -82,39 +82,39 @@ const (
 	branchDraft = config.Draft
 )
 
-// Open opens the repository, makes it with the starter configuration when it is new, and puts the published version in force. What is damaged in
-// it is mended first.
+// Open opens the repository, creates it with the starter configuration if it is new, and puts the published version in force. A damaged
+// repository is repaired first.
 func Open(ctx context.Context, env Config) (*Service, error) {
 	repository, err := config.Open(ctx, env.Dir, env.Log)
 	if err != nil {
 		return nil, err
 	}
-	c := &Service{env: env, repository: repository, markdown: markdown.New(), news: make(chan struct{}, 1)}
-	err = c.start(ctx)
-	if !unreadable(err) {
+	c := &Service{env: env, repository: repository, markdown: markdown.New(), changed: make(chan struct{}, 1)}
+	err = c.load(ctx)
+	if !isDamage(err) {
 		return c, err
 	}
 	env.Log.Warn("the configuration's folder is damaged and is mended", "error", err)
-	if err := c.mend(ctx); err != nil {
+	if err := c.repair(ctx); err != nil {
 		return nil, err
 	}
-	if err = c.start(ctx); unreadable(err) && c.force.Load() != nil {
+	if err = c.load(ctx); isDamage(err) && c.current.Load() != nil {
 		env.Log.Error("the published configuration cannot be read; the last one that can be is in force", "error", err)
 		err = nil
 	}
 	return c, err
 }
 
-// start puts the published version in force, and sees that the draft can be read.
-func (c *Service) start(ctx context.Context) error {
-	head, err := c.begin(ctx)
+// load puts the published version in force and checks that the draft can be read.
+func (c *Service) load(ctx context.Context) error {
+	head, err := c.initBranches(ctx)
 	if err != nil {
 		return err
 	}
-	if err := c.enforceLast(ctx, head); err != nil {
+	if err := c.activateNewestValid(ctx, head); err != nil {
 		return err
 	}
-	if err := c.catchUp(ctx); err != nil && !fault.Is(err, fault.Invalid) {
+	if err := c.applyPublished(ctx); err != nil && !fault.Is(err, fault.Invalid) {
 		return err
 	}
 	draft, err := c.repository.Head(branchDraft)
@@ -124,34 +124,35 @@ func (c *Service) start(ctx context.Context) error {
 	return err
 }
 
-// enforceLast puts the newest version in force that this program understands. A newer Holdfast may have published what an older one does not.
-func (c *Service) enforceLast(ctx context.Context, head config.Hash) error {
-	err := c.enforce(ctx, head)
+// activateNewestValid puts the newest version in force that this program understands. A newer program may have published one that it
+// does not.
+func (c *Service) activateNewestValid(ctx context.Context, head config.Hash) error {
+	err := c.activate(ctx, head)
 	if !fault.Is(err, fault.Invalid) {
 		return err
 	}
-	versions, err := c.repository.Log(ctx, head, "", versionsTried)
+	versions, err := c.repository.Log(ctx, head, "", maxFallbackVersions)
 	if err != nil {
 		return err
 	}
 	for _, version := range versions {
-		if err := c.enforce(ctx, version.Hash); !fault.Is(err, fault.Invalid) {
+		if err := c.activate(ctx, version.Hash); !fault.Is(err, fault.Invalid) {
 			return err
 		}
 	}
-	first, err := c.starter(ctx)
+	first, err := c.commitStarter(ctx)
 	if err != nil {
 		return err
 	}
-	return c.enforce(ctx, first)
+	return c.activate(ctx, first)
 }
 
-// versionsTried is how far back a start looks for a configuration that it understands.
-const versionsTried = 64
+// maxFallbackVersions limits how far back a start searches for a version that it understands.
+const maxFallbackVersions = 64
 
-// begin gives the published commit as this device last knew it, and makes both branches where nothing was ever written. A branch that is missing otherwise was
-// lost.
-func (c *Service) begin(ctx context.Context) (config.Hash, error) {
+// initBranches returns the head of the published branch, creating both branches in an empty repository. In any other repository a
+// missing branch is damage.
+func (c *Service) initBranches(ctx context.Context) (config.Hash, error) {
 	if fresh, err := c.repository.Empty(); err != nil || !fresh {
 		head, headErr := c.repository.Head(branchMain)
 		return head, errors.Join(err, headErr)
@@ -164,12 +165,12 @@ func (c *Service) begin(ctx context.Context) (config.Hash, error) {
 	if err != nil {
 		return "", err
 	}
-	c.keep(ctx, branchMain)
-	return first, c.move(ctx, branchDraft, first)
+	c.backUpBranch(ctx, branchMain)
+	return first, c.moveBranch(ctx, branchDraft, first)
 }
 
-// starter writes the first version, whatever the branches are at, and gives it.
-func (c *Service) starter(ctx context.Context) (config.Hash, error) {
+// commitStarter writes the starter configuration as a root commit, without moving a branch, and returns its hash.
+func (c *Service) commitStarter(ctx context.Context) (config.Hash, error) {
 	tree, err := config.Starter()
 	if err != nil {
 		return "", err
@@ -177,14 +178,14 @@ func (c *Service) starter(ctx context.Context) (config.Hash, error) {
 	return c.repository.Commit(ctx, nil, EditsBetween(nil, tree), starterEntry)
 }
 
-// starterEntry makes the first version the same everywhere.
+// starterEntry is fixed so that the first commit has the same hash on every device.
 var starterEntry = config.Entry{Author: "Holdfast", At: time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC), Message: "Begin with the starter configuration"}
 
-// german is the language besides English in which a site can begin.
+// german is the one language besides English in which a site can start.
 const german = "de"
 
-// PublishStarter publishes the starter configuration in a new site's language and time zone. The first version itself has to be the same
-// everywhere.
+// PublishStarter publishes the starter configuration in a new site's language and time zone. It is a second commit, because the first
+// must be the same everywhere.
 func (c *Service) PublishStarter(ctx context.Context, f api.FirstSite, zone *time.Location) error {
 	starter, message := config.Starter, "Begin with office hours in "+zone.String()
 	switch {
@@ -200,15 +201,15 @@ func (c *Service) PublishStarter(ctx context.Context, f api.FirstSite, zone *tim
 	if !f.BerlinCalendar {
 		config.LocalizeCalendars(tree, zone, f.Language == german)
 	}
-	if err := c.draftAll(ctx, tree, message); err != nil {
+	if err := c.replaceDraft(ctx, tree, message); err != nil {
 		return err
 	}
 	_, err = c.publishDraft(ctx, message)
 	return err
 }
 
-// draftAll makes the draft one version that holds exactly these files.
-func (c *Service) draftAll(ctx context.Context, tree config.Tree, message string) error {
+// replaceDraft commits exactly the files of tree to the draft.
+func (c *Service) replaceDraft(ctx context.Context, tree config.Tree, message string) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	draft, err := c.repository.Head(branchDraft)
@@ -219,15 +220,15 @@ func (c *Service) draftAll(ctx context.Context, tree config.Tree, message string
 	if err != nil {
 		return err
 	}
-	commit, err := c.repository.Commit(ctx, []config.Hash{draft}, EditsBetween(before, tree), c.entry(message))
+	commit, err := c.repository.Commit(ctx, []config.Hash{draft}, EditsBetween(before, tree), c.commitInfo(message))
 	if err != nil {
 		return err
 	}
-	return c.move(ctx, branchDraft, commit)
+	return c.moveBranch(ctx, branchDraft, commit)
 }
 
-// enforce puts a commit in force. One that does not validate is refused, and what was in force stays so.
-func (c *Service) enforce(ctx context.Context, commit config.Hash) error {
+// activate puts a commit in force. An invalid one fails with fault.Invalid, and the previous version stays in force.
+func (c *Service) activate(ctx context.Context, commit config.Hash) error {
 	tree, err := c.repository.ReadTree(ctx, commit)
 	if err != nil {
 		return err
@@ -237,37 +238,39 @@ func (c *Service) enforce(ctx context.Context, commit config.Hash) error {
 		return fault.Newf(fault.Invalid, "program.enforce", "The published configuration has a mistake in %s, line %d: %s The one before it stays in force.",
 			problems[0].File, problems[0].Line, problems[0].What)
 	}
-	rules := c.rulebookOf(value, short(commit))
+	rules := c.rulebookOf(value, shortHash(commit))
 	rules.At = c.rulebookAt
-	before := c.force.Swap(&Version{
-		Commit: commit, at: c.env.Wall(), Tree: tree, Value: value, rulebook: rules, published: sync.OnceValue(c.published),
+	before := c.current.Swap(&Version{
+		Commit: commit, at: c.env.Wall(), Tree: tree, Value: value, rulebook: rules, published: sync.OnceValue(c.listPublications),
 	})
 	if before != nil && before.Commit != commit {
 		select {
-		case c.news <- struct{}{}:
+		case c.changed <- struct{}{}:
 		default:
 		}
 	}
 	return nil
 }
 
-// short is how much of a commit's name people see.
-func short(commit config.Hash) string { return string(commit[:min(len(commit), 8)]) }
+// shortHash returns the part of a commit hash that users see.
+func shortHash(commit config.Hash) string { return string(commit[:min(len(commit), 8)]) }
 
-func (c *Service) Rulebook() *desk.Rulebook { return c.force.Load().rulebook }
+// Rulebook returns the desk's rules from the version in force.
+func (c *Service) Rulebook() *desk.Rulebook { return c.current.Load().rulebook }
 
-// Words gives what the configuration in force calls things.
-func (c *Service) Words() api.Words { return words{c.force.Load().Value} }
+// Words returns the labels and lists of the version in force.
+func (c *Service) Words() api.Words { return vocabulary{c.current.Load().Value} }
 
-// The mapping of incident logs among the files.
+// The key and path of the import mapping for incident logs.
 const (
 	logMappingKey  = "servicenow-log"
 	logMappingFile = "mappings/" + logMappingKey + ".yaml"
 )
 
-// LogMapping reads a mapping of incident logs against the configuration in force; without a text it is the configuration's own.
+// LogMapping parses an import mapping for incident logs against the version in force, and returns it with its text. An empty text
+// selects the configured mapping.
 func (c *Service) LogMapping(text string) (config.Mapping, string, error) {
-	force := c.force.Load()
+	force := c.current.Load()
 	if text == "" || text == force.Tree[logMappingFile] {
 		return force.Value.Mappings[logMappingKey], force.Tree[logMappingFile], nil
 	}
@@ -280,28 +283,29 @@ func (c *Service) LogMapping(text string) (config.Mapping, string, error) {
 	return loaded.Mappings[logMappingKey], text, nil
 }
 
-// Follow is called when the branch table may have changed.
+// Follow applies what was published, repairing the repository if necessary, and retries overtaken publications. It is called when the
+// repository record may have changed.
 func (c *Service) Follow(ctx context.Context) {
-	err := c.catchUp(ctx)
-	if unreadable(err) {
+	err := c.applyPublished(ctx)
+	if isDamage(err) {
 		c.unpackAll(ctx)
 		if err = c.VerifyAndRepair(ctx); err == nil {
-			err = c.catchUp(ctx)
+			err = c.applyPublished(ctx)
 		}
 	}
 	if err != nil {
 		c.env.Log.Error("the configuration could not follow what was published", "error", err)
 	}
-	c.again.Store(true)
-	c.retry(ctx)
+	c.retryRequested.Store(true)
+	c.retryIfRequested(ctx)
 }
 
-// catchUp takes in the publications that arrived and moves the published branch to where the branch table says. A version that is refused is told of until
-// another comes.
-func (c *Service) catchUp(ctx context.Context) error {
+// applyPublished imports new publications and moves the published branch to the commit that the repository record names. An invalid
+// version is reported by Checks until another one arrives.
+func (c *Service) applyPublished(ctx context.Context) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	err := c.advance(ctx)
+	err := c.advancePublished(ctx)
 	refused := ""
 	if fault.Is(err, fault.Invalid) {
 		refused = fault.SentenceOf(err)
@@ -310,32 +314,33 @@ func (c *Service) catchUp(ctx context.Context) error {
 	return err
 }
 
-func (c *Service) advance(ctx context.Context) error {
-	published, err := c.takeIn(ctx)
+// advancePublished does the work of applyPublished. The caller holds mu.
+func (c *Service) advancePublished(ctx context.Context) error {
+	published, err := c.importPublications(ctx)
 	if err != nil {
 		return err
 	}
 	if published == "" {
 		return nil
 	}
-	if force := c.force.Load(); force != nil && force.Commit == published {
-		return c.moveDraft(ctx, published, published)
+	if force := c.current.Load(); force != nil && force.Commit == published {
+		return c.fastForwardDraft(ctx, published, published)
 	}
 	before, err := c.repository.Head(branchMain)
 	if err != nil {
 		return err
 	}
-	if err := c.enforce(ctx, published); err != nil {
+	if err := c.activate(ctx, published); err != nil {
 		return err
 	}
-	if err := c.move(ctx, branchMain, published); err != nil {
+	if err := c.moveBranch(ctx, branchMain, published); err != nil {
 		return err
 	}
-	return c.moveDraft(ctx, before, published)
+	return c.fastForwardDraft(ctx, before, published)
 }
 
-// takeIn takes in the publications that arrived, and gives the commit that the branch table names: "" before the first publication.
-func (c *Service) takeIn(ctx context.Context) (config.Hash, error) {
+// importPublications unpacks the committed publications and returns the published commit, or "" before the first publication.
+func (c *Service) importPublications(ctx context.Context) (config.Hash, error) {
 	table, err := c.env.Store.Committed(desk.RepositoryID)
 	if err != nil || table == nil {
 		return "", err
@@ -351,7 +356,7 @@ func (c *Service) takeIn(ctx context.Context) (config.Hash, error) {
 	return config.Hash(table.Shown(desk.FieldMain).AsText()), err
 }
 
-// unpack takes in one publication, unless it is here already.
+// unpack imports one publication's Git objects, unless its commit is here already.
 func (c *Service) unpack(ctx context.Context, item record.Value) error {
 	named := item.AsNamed()
 	if _, err := c.repository.Version(config.Hash(named[desk.ItemCommit].AsText())); err == nil {
@@ -360,9 +365,9 @@ func (c *Service) unpack(ctx context.Context, item record.Value) error {
 	return c.repository.Unpack(ctx, named[desk.ItemPack].AsBytes())
 }
 
-// moveDraft lets a draft without changes of its own follow the published branch. A stop between the two branches may have left it further back than where that
-// stood before.
-func (c *Service) moveDraft(ctx context.Context, before, published config.Hash) error {
+// fastForwardDraft moves a draft without changes of its own to the published commit. After a crash between the two branch moves, the
+// draft may be older than before.
+func (c *Service) fastForwardDraft(ctx context.Context, before, published config.Hash) error {
 	draft, err := c.repository.Head(branchDraft)
 	if err != nil || draft == published {
 		return err
@@ -374,17 +379,17 @@ func (c *Service) moveDraft(ctx context.Context, before, published config.Hash) 
 	if err != nil || !follows {
 		return err
 	}
-	return c.move(ctx, branchDraft, published)
+	return c.moveBranch(ctx, branchDraft, published)
 }
 
 // InForce returns the version that the desk works by. The caller must not modify it.
-func (c *Service) InForce() *Version { return c.force.Load() }
+func (c *Service) InForce() *Version { return c.current.Load() }
 
 // Commit returns the hash of the version in force.
-func (c *Service) Commit() string { return string(c.force.Load().Commit) }
+func (c *Service) Commit() string { return string(c.current.Load().Commit) }
 
 // Changed holds a value after another version has come into force. It is meant for one receiver.
-func (c *Service) Changed() <-chan struct{} { return c.news }
+func (c *Service) Changed() <-chan struct{} { return c.changed }
 
 // Repository returns the Git repository. Its branches must be moved only through the Service.
 func (c *Service) Repository() *config.Repository { return c.repository }

@@ -14,8 +14,8 @@ import (
 	"holdfast/backend/engine/record/textmerge"
 )
 
-// entry says who makes a version now.
-func (c *Service) entry(message string) config.Entry {
+// commitInfo returns the author, time and message for a commit that is made now.
+func (c *Service) commitInfo(message string) config.Entry {
 	name := "Holdfast"
 	if state, err := c.env.Store.View(c.env.Actor().Person); err == nil && state != nil {
 		name = state.Shown("title").AsText()
@@ -23,7 +23,7 @@ func (c *Service) entry(message string) config.Entry {
 	return config.Entry{Author: name, At: c.env.Wall(), Message: message}
 }
 
-func problemsOf(problems []config.Mistake) []api.ConfigProblem {
+func problemViews(problems []config.Mistake) []api.ConfigProblem {
 	views := make([]api.ConfigProblem, 0, len(problems))
 	for _, p := range problems {
 		views = append(views, api.ConfigProblem{File: p.File, Line: p.Line, Column: p.Column, What: p.What, Allowed: strings.Join(p.Allowed, ", "), Meant: p.Meant})
@@ -31,28 +31,28 @@ func problemsOf(problems []config.Mistake) []api.ConfigProblem {
 	return views
 }
 
-// Status gives the published configuration and the draft on top of it.
+// Status describes the published configuration and the draft on top of it.
 func (c *Service) Status(ctx context.Context) (api.ConfigStatus, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	force := c.force.Load()
+	current := c.current.Load()
 	draft, err := c.repository.Head(branchDraft)
 	if err != nil {
 		return api.ConfigStatus{}, err
 	}
-	version, err := c.repository.Version(force.Commit)
+	version, err := c.repository.Version(current.Commit)
 	if err != nil {
 		return api.ConfigStatus{}, err
 	}
-	published := c.since(version.At)
+	published := c.displayTime(version.At)
 	tree, err := c.repository.ReadTree(ctx, draft)
 	if err != nil {
 		return api.ConfigStatus{}, err
 	}
 	_, problems, notices := c.env.Schema.Check(tree)
 	status := api.ConfigStatus{
-		Branch: branchMain, Commit: string(force.Commit), PublishedAt: &published, By: version.Author,
-		Problems: problemsOf(problems), Notices: problemsOf(notices), Files: filesOf(tree, force.Tree), Unused: []api.ConfigPlace{},
+		Branch: branchMain, Commit: string(current.Commit), PublishedAt: &published, By: version.Author,
+		Problems: problemViews(problems), Notices: problemViews(notices), Files: fileInfos(tree, current.Tree), Unused: []api.ConfigPlace{},
 	}
 	for _, place := range c.env.Schema.UnusedFiles(tree) {
 		status.Unused = append(status.Unused, api.ConfigPlace{Pattern: place.Pattern, Means: place.Means})
@@ -62,17 +62,17 @@ func (c *Service) Status(ctx context.Context) (api.ConfigStatus, error) {
 			status.Draft.Changed++
 		}
 	}
-	for file := range force.Tree {
+	for file := range current.Tree {
 		if _, kept := tree[file]; !kept {
 			status.Draft.Changed++
 		}
 	}
-	status.Draft.Waiting = c.waiting()
+	status.Draft.Waiting = c.hasPendingPublication()
 	return status, nil
 }
 
-// since gives from when on a version is there. The first one says the same on every device, so the site itself tells when it was begun.
-func (c *Service) since(at time.Time) time.Time {
+// displayTime returns the time to show for a commit. The starter commit has a fixed date, so the site's founding time is shown instead.
+func (c *Service) displayTime(at time.Time) time.Time {
 	if !at.Equal(starterEntry.At) {
 		return at
 	}
@@ -82,8 +82,8 @@ func (c *Service) since(at time.Time) time.Time {
 	return at
 }
 
-// waiting reports whether a publication of this device is on its way.
-func (c *Service) waiting() bool {
+// hasPendingPublication reports whether a publication of this device is still tentative.
+func (c *Service) hasPendingPublication() bool {
 	for _, edit := range c.env.Store.PendingOf(desk.RepositoryID) {
 		if edit.ID.Device == c.env.Device {
 			return true
@@ -92,29 +92,30 @@ func (c *Service) waiting() bool {
 	return false
 }
 
-func filesOf(tree, published config.Tree) []api.ConfigFileInfo {
+// fileInfos lists the files of tree by path, marking those that differ from the published ones.
+func fileInfos(tree, published config.Tree) []api.ConfigFileInfo {
 	files := make([]api.ConfigFileInfo, 0, len(tree))
 	for name, text := range tree {
 		before, had := published[name]
-		files = append(files, api.ConfigFileInfo{Path: name, Size: len(text), Kind: kindOf(name), Changed: !had || before != text})
+		files = append(files, api.ConfigFileInfo{Path: name, Size: len(text), Kind: fileGroup(name), Changed: !had || before != text})
 	}
 	slices.SortFunc(files, func(a, b api.ConfigFileInfo) int { return strings.Compare(a.Path, b.Path) })
 	return files
 }
 
-// kindOf names the group that a file is listed under.
-func kindOf(name string) string {
+// fileGroup returns the heading under which a file is listed.
+func fileGroup(name string) string {
 	if folder := path.Dir(name); folder != "." {
 		return folder
 	}
 	return "general"
 }
 
-// File gives one file of the draft, or of a commit.
+// File returns one file of a commit, or of the draft if commit is empty.
 func (c *Service) File(ctx context.Context, name, commit string) (api.ConfigFile, error) {
 	const op = "program.File"
 	name = c.env.Schema.StoredPath(name)
-	from, err := c.named(commit)
+	from, err := c.resolveCommit(commit)
 	if err != nil {
 		return api.ConfigFile{}, err
 	}
@@ -133,25 +134,25 @@ func (c *Service) File(ctx context.Context, name, commit string) (api.ConfigFile
 	return file, nil
 }
 
-// Shape says what a file may contain.
+// Shape describes what a file may contain.
 func (c *Service) Shape(name string) api.ConfigShape {
 	schema, _ := c.env.Schema.Describe(c.env.Schema.StoredPath(name))
 	return api.ConfigShape{Means: schema.Means, Outline: schema.Outline(), Begin: c.env.Schema.InitialText(name)}
 }
 
-// named gives a commit by its name; the draft for none.
-func (c *Service) named(commit string) (config.Hash, error) {
+// resolveCommit resolves a branch name or a hash. An empty name means the draft.
+func (c *Service) resolveCommit(commit string) (config.Hash, error) {
 	if commit == "" || commit == branchDraft {
 		return c.repository.Head(branchDraft)
 	}
 	if commit == branchMain {
-		return c.force.Load().Commit, nil
+		return c.current.Load().Commit, nil
 	}
 	return config.ParseHash(commit)
 }
 
-// Edit changes one file of the draft; no text removes it. base is the commit that the author saw, or "" where they saw no such file: when somebody changed or
-// made the file since, nothing is overwritten.
+// Edit saves one file in the draft; an empty text deletes it. base is the commit that the author saw, or "" for a new file. It fails
+// with fault.Conflict if the file was changed or created since.
 func (c *Service) Edit(ctx context.Context, name, text, base string) (api.ConfigEdited, error) {
 	const op = "program.Edit"
 	name = c.env.Schema.StoredPath(name)
@@ -177,16 +178,16 @@ func (c *Service) Edit(ctx context.Context, name, text, base string) (api.Config
 			)
 		}
 	}
-	commit, err := c.repository.Commit(ctx, []config.Hash{draft}, []config.FileEdit{{Path: name, Content: text, Remove: text == ""}}, c.entry("Edit "+name))
+	commit, err := c.repository.Commit(ctx, []config.Hash{draft}, []config.FileEdit{{Path: name, Content: text, Remove: text == ""}}, c.commitInfo("Edit "+name))
 	if err != nil {
 		return api.ConfigEdited{}, err
 	}
-	return c.drafted(ctx, commit)
+	return c.setDraft(ctx, commit)
 }
 
-// drafted moves the draft to a commit and says what is wrong in it.
-func (c *Service) drafted(ctx context.Context, commit config.Hash) (api.ConfigEdited, error) {
-	if err := c.move(ctx, branchDraft, commit); err != nil {
+// setDraft moves the draft to a commit and returns that commit's problems.
+func (c *Service) setDraft(ctx context.Context, commit config.Hash) (api.ConfigEdited, error) {
+	if err := c.moveBranch(ctx, branchDraft, commit); err != nil {
 		return api.ConfigEdited{}, err
 	}
 	tree, err := c.repository.ReadTree(ctx, commit)
@@ -194,10 +195,10 @@ func (c *Service) drafted(ctx context.Context, commit config.Hash) (api.ConfigEd
 		return api.ConfigEdited{}, err
 	}
 	_, problems, notices := c.env.Schema.Check(tree)
-	return api.ConfigEdited{Commit: string(commit), Problems: problemsOf(problems), Notices: problemsOf(notices)}, nil
+	return api.ConfigEdited{Commit: string(commit), Problems: problemViews(problems), Notices: problemViews(notices)}, nil
 }
 
-// Log gives the versions that led to the draft, newest first.
+// Log returns the commits that led to the draft, newest first.
 func (c *Service) Log(ctx context.Context, limit int) ([]api.ConfigCommit, error) {
 	draft, err := c.repository.Head(branchDraft)
 	if err != nil {
@@ -209,25 +210,25 @@ func (c *Service) Log(ctx context.Context, limit int) ([]api.ConfigCommit, error
 	}
 	commits := make([]api.ConfigCommit, 0, len(versions))
 	for _, v := range versions {
-		published, err := c.repository.IsAncestor(v.Hash, c.force.Load().Commit)
+		published, err := c.repository.IsAncestor(v.Hash, c.current.Load().Commit)
 		if err != nil {
 			return nil, err
 		}
-		commits = append(commits, api.ConfigCommit{Hash: string(v.Hash), Author: v.Author, At: c.since(v.At), Message: v.Message, Published: published})
+		commits = append(commits, api.ConfigCommit{Hash: string(v.Hash), Author: v.Author, At: c.displayTime(v.At), Message: v.Message, Published: published})
 	}
 	return commits, nil
 }
 
-// Diff gives what differs between two versions: from what is published to the draft when they are not named.
+// Diff compares two versions, by default the published one and the draft.
 func (c *Service) Diff(ctx context.Context, from, to string) ([]api.ConfigFileDiff, error) {
 	if from == "" {
 		from = branchMain
 	}
-	old, err := c.named(from)
+	old, err := c.resolveCommit(from)
 	if err != nil {
 		return nil, err
 	}
-	newer, err := c.named(to)
+	newer, err := c.resolveCommit(to)
 	if err != nil {
 		return nil, err
 	}
@@ -239,17 +240,17 @@ func (c *Service) Diff(ctx context.Context, from, to string) ([]api.ConfigFileDi
 	for _, diff := range diffs {
 		view := api.ConfigFileDiff{Path: diff.Path, Status: string(diff.Change), Lines: make([]api.ConfigDiffLine, 0, len(diff.Lines))}
 		for _, line := range diff.Lines {
-			view.Lines = append(view.Lines, api.ConfigDiffLine{Op: signs[line.Change], Old: line.Old, New: line.New, Text: line.Text})
+			view.Lines = append(view.Lines, api.ConfigDiffLine{Op: diffMarkers[line.Change], Old: line.Old, New: line.New, Text: line.Text})
 		}
 		views = append(views, view)
 	}
 	return views, nil
 }
 
-// signs are how a difference marks its lines.
-var signs = map[textmerge.LineChange]string{textmerge.Same: " ", textmerge.Added: "+", textmerge.Removed: "-"}
+// diffMarkers are the prefixes of the lines of a diff.
+var diffMarkers = map[textmerge.LineChange]string{textmerge.Same: " ", textmerge.Added: "+", textmerge.Removed: "-"}
 
-// Revert takes a version back, in the draft.
+// Revert undoes a commit in the draft.
 func (c *Service) Revert(ctx context.Context, commit string) (api.ConfigEdited, error) {
 	const op = "program.Revert"
 	c.mu.Lock()
@@ -262,7 +263,7 @@ func (c *Service) Revert(ctx context.Context, commit string) (api.ConfigEdited, 
 	if err != nil {
 		return api.ConfigEdited{}, err
 	}
-	reverted, err := c.repository.Revert(ctx, draft, hash, c.entry("Take back "+short(hash)))
+	reverted, err := c.repository.Revert(ctx, draft, hash, c.commitInfo("Take back "+shortHash(hash)))
 	if err != nil {
 		return api.ConfigEdited{}, err
 	}
@@ -273,20 +274,20 @@ func (c *Service) Revert(ctx context.Context, commit string) (api.ConfigEdited, 
 			"Later versions changed the same lines of "+reverted.Conflicts[0].Path+". Edit the file by hand instead.",
 		)
 	}
-	return c.drafted(ctx, reverted.Commit)
+	return c.setDraft(ctx, reverted.Commit)
 }
 
-// Discard drops the draft.
+// Discard resets the draft to the version in force.
 func (c *Service) Discard(ctx context.Context) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.move(ctx, branchDraft, c.force.Load().Commit)
+	return c.moveBranch(ctx, branchDraft, c.current.Load().Commit)
 }
 
-// Runbooks gives the published runbooks, rendered.
+// Runbooks returns the published runbooks, rendered as HTML.
 func (c *Service) Runbooks(context.Context) ([]api.Runbook, error) {
 	runbooks := []api.Runbook{}
-	for _, runbook := range c.force.Load().Value.Runbooks {
+	for _, runbook := range c.current.Load().Value.Runbooks {
 		runbooks = append(runbooks, api.Runbook{Path: runbook.Path, Title: runbook.Title, HTML: c.markdown.HTML(runbook.Body), Text: runbook.Body})
 	}
 	return runbooks, nil

@@ -15,13 +15,13 @@ import (
 	"holdfast/backend/service/automation"
 )
 
-// rehearsedShown is how many of the records that a rule would have met are shown.
-const rehearsedShown = 50
+// maxDryRunExamples limits the matching records that a dry run lists.
+const maxDryRunExamples = 50
 
-// Rehearse says what a rule would have done to the records that are here, from their histories, the newest first.
+// Rehearse dry-runs an automation rule against the histories of the records on this device, newest first.
 func (c *Service) Rehearse(ctx context.Context, name, text string, all bool) (api.Rehearsal, error) {
 	const op = "program.Rehearse"
-	tree, err := c.draftWith(ctx, name, text)
+	tree, err := c.draftTreeWith(ctx, name, text)
 	if err != nil {
 		return api.Rehearsal{}, err
 	}
@@ -34,10 +34,10 @@ func (c *Service) Rehearse(ctx context.Context, name, text string, all bool) (ap
 	if at < 0 {
 		return api.Rehearsal{}, fault.Newf(fault.Invalid, op, "%s holds no rule.", name)
 	}
-	return c.rehearse(ctx, &loaded.Automation[at], loaded.Kinds(), all)
+	return c.dryRun(ctx, &loaded.Automation[at], loaded.Kinds(), all)
 }
 
-func (c *Service) rehearse(ctx context.Context, rule *automation.Rule, kinds record.Catalogue, all bool) (api.Rehearsal, error) {
+func (c *Service) dryRun(ctx context.Context, rule *automation.Rule, kinds record.Catalogue, all bool) (api.Rehearsal, error) {
 	now := c.env.Wall()
 	seen := api.Rehearsal{Examples: []api.Rehearsed{}}
 	rows := c.rowsOf(rule.Kinds)
@@ -61,7 +61,7 @@ func (c *Service) rehearse(ctx context.Context, rule *automation.Rule, kinds rec
 		}
 		seen.Met++
 		seen.Times += len(times)
-		if len(seen.Examples) < rehearsedShown {
+		if len(seen.Examples) < maxDryRunExamples {
 			seen.Examples = append(seen.Examples, api.Rehearsed{
 				ID: row.ID.String(), Kind: row.Kind, Number: cmp.Or(row.Number, row.Provisional), Title: row.Title, At: times[len(times)-1], Times: len(times),
 			})
@@ -71,7 +71,7 @@ func (c *Service) rehearse(ctx context.Context, rule *automation.Rule, kinds rec
 	return seen, nil
 }
 
-// rowsOf gives the records of some kinds.
+// rowsOf returns the list rows of all records of the given kinds.
 func (c *Service) rowsOf(kinds []string) []query.Row {
 	var rows []query.Row
 	var tables []*query.Table

@@ -11,23 +11,23 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// formerRules are the rulebooks of versions that are no longer in force, as far as somebody asked for them.
-type formerRules struct {
-	mu   sync.Mutex
-	made map[config.Hash]*desk.Rulebook
+// rulebookCache caches the rulebooks of versions that are no longer in force.
+type rulebookCache struct {
+	mu       sync.Mutex
+	byCommit map[config.Hash]*desk.Rulebook
 }
 
-// formerRulesMax is how many are kept.
-const formerRulesMax = 64
+// maxCachedRulebooks is the size at which the cache is emptied.
+const maxCachedRulebooks = 64
 
-// publication is a version that came into force.
+// publication is a published version with the time of its publication.
 type publication struct {
 	stamp  clock.Stamp
 	commit config.Hash
 }
 
-// published gives the versions that were published, in their order.
-func (c *Service) published() []publication {
+// listPublications returns the published versions, oldest first.
+func (c *Service) listPublications() []publication {
 	var all []publication
 	err := desk.EachVolume(c.env.Store, func(volume *record.State) error {
 		for _, item := range volume.Fields[desk.FieldPacks].Items {
@@ -41,13 +41,13 @@ func (c *Service) published() []publication {
 	return all
 }
 
-// rulebookAt gives the rulebook that was in force at an instant: clocks that stopped keep the promises of then. What cannot be read any more counts as what is
-// in force now.
+// rulebookAt returns the rulebook that was in force at an instant, because a stopped SLA clock keeps the targets of its time. If that
+// version cannot be read, it returns the current rulebook.
 func (c *Service) rulebookAt(at time.Time) *desk.Rulebook {
-	force := c.force.Load()
-	versions := force.published()
+	current := c.current.Load()
+	versions := current.published()
 	if len(versions) == 0 || !at.Before(versions[len(versions)-1].stamp.Time()) {
-		return force.rulebook
+		return current.rulebook
 	}
 	var commit config.Hash // none: the starter configuration
 	for _, version := range versions {
@@ -56,22 +56,23 @@ func (c *Service) rulebookAt(at time.Time) *desk.Rulebook {
 		}
 		commit = version.commit
 	}
-	c.former.mu.Lock()
-	defer c.former.mu.Unlock()
-	if known := c.former.made[commit]; known != nil {
+	c.formerRulebooks.mu.Lock()
+	defer c.formerRulebooks.mu.Unlock()
+	if known := c.formerRulebooks.byCommit[commit]; known != nil {
 		return known
 	}
 	made := c.readRulebook(commit)
 	if made == nil {
-		return force.rulebook
+		return current.rulebook
 	}
-	if c.former.made == nil || len(c.former.made) >= formerRulesMax {
-		c.former.made = map[config.Hash]*desk.Rulebook{}
+	if c.formerRulebooks.byCommit == nil || len(c.formerRulebooks.byCommit) >= maxCachedRulebooks {
+		c.formerRulebooks.byCommit = map[config.Hash]*desk.Rulebook{}
 	}
-	c.former.made[commit] = made
+	c.formerRulebooks.byCommit[commit] = made
 	return made
 }
 
+// readRulebook loads the rulebook of a commit, or of the starter configuration for "". It returns nil if that fails.
 func (c *Service) readRulebook(commit config.Hash) *desk.Rulebook {
 	tree, err := config.Starter()
 	if commit != "" {
@@ -85,7 +86,7 @@ func (c *Service) readRulebook(commit config.Hash) *desk.Rulebook {
 	if len(problems) > 0 {
 		return nil
 	}
-	name := short(commit)
+	name := shortHash(commit)
 	if commit == "" {
 		name = "starter"
 	}

@@ -17,13 +17,13 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// opensShown is how many times of opening a calendar's form shows.
-const opensShown = 10
+// maxOccurrences limits the upcoming times that a form shows.
+const maxOccurrences = 10
 
 // Occurrences returns the next occurrences, at most limit, of the schedule that the file with the given key defines.
 type Occurrences func(loaded *config.Configuration, key string, now time.Time, limit int) []api.OpenSpan
 
-// Form reads a file for a form, or writes a form's value into it. Nothing is saved.
+// Form parses a file for a form or, if value is set, first writes that value into the text. Nothing is saved.
 func (c *Service) Form(ctx context.Context, name, text string, value map[string]any) (api.ConfigForm, error) {
 	schema, known := c.env.Schema.Describe(name)
 	if !known {
@@ -35,23 +35,23 @@ func (c *Service) Form(ctx context.Context, name, text string, value map[string]
 			return api.ConfigForm{}, err
 		}
 	}
-	tree, err := c.draftWith(ctx, name, text)
+	tree, err := c.draftTreeWith(ctx, name, text)
 	if err != nil {
 		return api.ConfigForm{}, err
 	}
 	form := api.ConfigForm{Text: text, Value: map[string]any{}, Problems: []api.ConfigProblem{}, Opens: []api.OpenSpan{}}
 	if read, err := config.Value(text); err == nil {
-		if said, isMap := read.(map[string]any); isMap {
-			form.Value = said
+		if values, isMap := read.(map[string]any); isMap {
+			form.Value = values
 		}
 	}
 	loaded, problems := c.env.Schema.Load(tree)
-	form.Problems = problemsOf(slices.DeleteFunc(problems, func(p config.Mistake) bool { return p.File != name }))
+	form.Problems = problemViews(slices.DeleteFunc(problems, func(p config.Mistake) bool { return p.File != name }))
 	if path.Dir(name) == "recurring" && len(problems) == 0 {
-		form.Opens, form.Zone = comesNext(loaded, strings.TrimSuffix(path.Base(name), path.Ext(name)), c.env.Wall())
+		form.Opens, form.Zone = nextRecurrences(loaded, strings.TrimSuffix(path.Base(name), path.Ext(name)), c.env.Wall())
 	}
 	if preview := c.env.Occurrences[path.Dir(name)]; preview != nil && len(problems) == 0 {
-		form.Opens = preview(loaded, strings.TrimSuffix(path.Base(name), path.Ext(name)), c.env.Wall(), opensShown)
+		form.Opens = preview(loaded, strings.TrimSuffix(path.Base(name), path.Ext(name)), c.env.Wall(), maxOccurrences)
 	}
 	if path.Dir(name) != "calendars" || len(form.Problems) > 0 {
 		return form, nil
@@ -60,18 +60,18 @@ func (c *Service) Form(ctx context.Context, name, text string, value map[string]
 	if err != nil {
 		return form, err
 	}
-	for _, span := range calendar.Upcoming(c.env.Wall(), opensShown) {
+	for _, span := range calendar.Upcoming(c.env.Wall(), maxOccurrences) {
 		form.Opens = append(form.Opens, api.OpenSpan{From: span.From, To: span.To})
 	}
 	return form, nil
 }
 
-// comesNext gives when a recurring record is made next, and in which time zone.
-func comesNext(loaded *config.Configuration, key string, now time.Time) (next []api.OpenSpan, zone string) {
+// nextRecurrences returns when a recurring record is created next, and in which time zone.
+func nextRecurrences(loaded *config.Configuration, key string, now time.Time) (next []api.OpenSpan, zone string) {
 	next = []api.OpenSpan{}
 	for i := range loaded.Recurring {
 		if one := &loaded.Recurring[i]; one.Key == key {
-			for _, at := range one.Plan.Next(now, opensShown) {
+			for _, at := range one.Plan.Next(now, maxOccurrences) {
 				next = append(next, api.OpenSpan{From: at, To: at})
 				zone = at.Location().String()
 			}
@@ -80,8 +80,8 @@ func comesNext(loaded *config.Configuration, key string, now time.Time) (next []
 	return next, zone
 }
 
-// draftWith gives the files of the draft with one as it is typed; none for no name.
-func (c *Service) draftWith(ctx context.Context, name, text string) (config.Tree, error) {
+// draftTreeWith returns the draft's files with the file name replaced by text. An empty name replaces nothing.
+func (c *Service) draftTreeWith(ctx context.Context, name, text string) (config.Tree, error) {
 	draft, err := c.repository.Head(branchDraft)
 	if err != nil {
 		return nil, err
@@ -93,7 +93,7 @@ func (c *Service) draftWith(ctx context.Context, name, text string) (config.Tree
 	return tree, err
 }
 
-// Holidays reads the days of an iCalendar file.
+// Holidays reads the holidays in an iCalendar file.
 func (c *Service) Holidays(text string) (api.Holidays, error) {
 	found, err := icalendar.ReadHolidays(text, sla.DateOf(c.env.Wall().In(c.env.Zone())))
 	view := api.Holidays{Days: make([]api.Holiday, 0, len(found.Days)), Left: found.Skipped, LastYear: found.LastYear}
@@ -104,10 +104,10 @@ func (c *Service) Holidays(text string) (api.Holidays, error) {
 }
 
 const (
-	firstLook = 5_000 // records, unless all are asked for: a number and no time, so that asking again gives the same answer
+	maxPreviewRecords = 5_000 // a count rather than a time limit, so that a repeated preview gives the same answer
 )
 
-// PreviewRows gives the rows that a preview goes through, the newest first.
+// PreviewRows sorts rows newest first and returns those that a preview reads: all, or at most 5,000.
 func PreviewRows(rows []query.Row, all bool) []query.Row {
 	slices.SortFunc(rows, func(a, b query.Row) int {
 		return cmp.Or(cmp.Compare(b.Created, a.Created), slices.Compare(a.ID[:], b.ID[:]))
@@ -115,12 +115,12 @@ func PreviewRows(rows []query.Row, all bool) []query.Row {
 	if all {
 		return rows
 	}
-	return rows[:min(len(rows), firstLook)]
+	return rows[:min(len(rows), maxPreviewRecords)]
 }
 
 // DraftDesks implements api.Configuration. It fails with fault.Invalid if the draft has errors.
 func (c *Service) DraftDesks(ctx context.Context, name, text string) (draft, retroactive *desk.Desk, err error) {
-	tree, err := c.draftWith(ctx, name, text)
+	tree, err := c.draftTreeWith(ctx, name, text)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -8,12 +8,12 @@ import (
 	"holdfast/backend/engine/config"
 )
 
-// bringTogether makes the draft a merge of itself and the published version, in which the draft's lines stay wherever both changed the same ones. The person
-// has been told where that is, sees it as what the draft changes of the published version, and publishes once it is right.
-func (c *Service) bringTogether(ctx context.Context, message string) (string, error) {
+// mergePublishedIntoDraft merges the published version into the draft; in a conflict the draft's lines win. The user has been told
+// about the conflicts, reviews them in the draft's diff, and publishes again.
+func (c *Service) mergePublishedIntoDraft(ctx context.Context, message string) (string, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	_, published, err := c.top(ctx)
+	_, published, err := c.publicationBase(ctx)
 	if err != nil {
 		return "", err
 	}
@@ -21,15 +21,15 @@ func (c *Service) bringTogether(ctx context.Context, message string) (string, er
 	if err != nil {
 		return "", err
 	}
-	merged, err := c.repository.MergeKeeping(ctx, draft, published, c.entry(message))
+	merged, err := c.repository.MergeKeeping(ctx, draft, published, c.commitInfo(message))
 	if err != nil {
 		return "", err
 	}
-	return string(merged.Commit), c.move(ctx, branchDraft, merged.Commit)
+	return string(merged.Commit), c.moveBranch(ctx, branchDraft, merged.Commit)
 }
 
-// Merge brings a version into the draft that is here and not published: one that somebody else's publication overtook. Where both changed the same lines, those
-// of the draft stay, and the answer names the files.
+// Merge merges an unpublished version, which another publication overtook, into the draft. In a conflict the draft's lines win, and the
+// result names the files.
 func (c *Service) Merge(ctx context.Context, commit string) (api.Publication, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -42,26 +42,27 @@ func (c *Service) Merge(ctx context.Context, commit string) (api.Publication, er
 			err,
 			fault.NotFound,
 			"program.Merge",
-			"This device does not have the version "+short(hash)+" of the configuration. It comes with the publication that it belongs to.",
+			"This device does not have the version "+shortHash(hash)+" of the configuration. It comes with the publication that it belongs to.",
 		)
 	}
 	draft, err := c.repository.Head(branchDraft)
 	if err != nil {
 		return api.Publication{}, err
 	}
-	merged, err := c.repository.MergeKeeping(ctx, draft, hash, c.entry("Merge "+short(hash)))
+	merged, err := c.repository.MergeKeeping(ctx, draft, hash, c.commitInfo("Merge "+shortHash(hash)))
 	if err != nil {
 		return api.Publication{}, err
 	}
-	answer := api.Publication{State: "merged", Commit: string(merged.Commit), Conflicts: pathsOf(merged.Conflicts)}
+	answer := api.Publication{State: "merged", Commit: string(merged.Commit), Conflicts: conflictPaths(merged.Conflicts)}
 	if len(merged.Conflicts) > 0 {
 		answer.State = "conflict"
 	}
-	return answer, c.move(ctx, branchDraft, merged.Commit)
+	return answer, c.moveBranch(ctx, branchDraft, merged.Commit)
 }
 
-// broughtIn gives the versions beside the published one that a draft on top of it has merged: they stay parents of what is published.
-func (c *Service) broughtIn(published, draft config.Hash) ([]config.Hash, error) {
+// mergedParents returns the other versions that were merged into the draft since the published one. They remain parents of what is
+// published.
+func (c *Service) mergedParents(published, draft config.Hash) ([]config.Hash, error) {
 	var others []config.Hash
 	for at := draft; at != published; {
 		version, err := c.repository.Version(at)

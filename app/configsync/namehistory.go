@@ -120,25 +120,25 @@ func (h *NameHistory) namesOf(kind string) *kindNames {
 
 // Published gives the time since which a file contains a name without interruption. A name that only a draft has counts as written now.
 func (h *NameHistory) Published(name reference.Name) clock.Stamp {
-	force := h.service.force.Load()
-	if known, ok := cached[publishedName](&h.published, name); ok && known.version == force.Commit {
+	current := h.service.current.Load()
+	if known, ok := cached[publishedName](&h.published, name); ok && known.version == current.Commit {
 		return known.since
 	}
-	since, err := h.firstPublished(force, name)
+	since, err := h.firstPublished(current, name)
 	if err != nil {
 		h.service.env.Log.Warn("a former version of the configuration could not be read", "error", err)
 		return since
 	}
-	h.published.Store(name, publishedName{force.Commit, since})
+	h.published.Store(name, publishedName{current.Commit, since})
 	return since
 }
 
-func (h *NameHistory) firstPublished(force *Version, name reference.Name) (clock.Stamp, error) {
-	since, checked := clock.Stamp(math.MaxInt64), force.Tree[name.File]
+func (h *NameHistory) firstPublished(current *Version, name reference.Name) (clock.Stamp, error) {
+	since, checked := clock.Stamp(math.MaxInt64), current.Tree[name.File]
 	if !config.Mentions(checked, name.Text) {
 		return since, nil
 	}
-	for _, version := range slices.Backward(force.published()) {
+	for _, version := range slices.Backward(current.published()) {
 		content, err := h.service.repository.ReadFile(version.commit, name.File)
 		if err != nil || content != checked && !config.Mentions(content, name.Text) {
 			return since, err

@@ -15,7 +15,8 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Publish checks the draft and offers it to the cluster. Where the branch moved meanwhile, both are merged first. Without a network the publication waits.
+// Publish validates the draft and submits it to the cluster, merging it first if the published branch has moved. Offline, the
+// publication stays tentative.
 func (c *Service) Publish(ctx context.Context, message string) (api.Publication, error) {
 	const op = "program.Publish"
 	may, err := c.env.Desk().May(c.env.Actor().Person, []string{policy.ConfigPublish})
@@ -32,27 +33,29 @@ func (c *Service) Publish(ctx context.Context, message string) (api.Publication,
 	return c.publishDraft(ctx, message)
 }
 
-// publishDraft publishes without asking for rights: those of a person are held against the edit again by the leader, and a node may begin a cluster.
+// publishDraft publishes without checking permissions. The leader checks a person's permissions again, and a node may publish when it
+// founds a cluster.
 func (c *Service) publishDraft(ctx context.Context, message string) (api.Publication, error) {
-	c.publishing.Lock()
-	publication, err := c.publish(ctx, message)
-	c.publishing.Unlock()
-	c.retry(ctx)
+	c.publishMu.Lock()
+	publication, err := c.submitAndAwait(ctx, message)
+	c.publishMu.Unlock()
+	c.retryIfRequested(ctx)
 	return publication, err
 }
 
-func (c *Service) publish(ctx context.Context, message string) (api.Publication, error) {
+// submitAndAwait submits the draft and waits for the outcome. If another publication wins, it merges and submits again.
+func (c *Service) submitAndAwait(ctx context.Context, message string) (api.Publication, error) {
 	const op = "program.Publish"
 	merged := false
-	for range publishTries {
-		publication, edit, err := c.offer(ctx, message)
+	for range maxPublishAttempts {
+		publication, edit, err := c.submit(ctx, message)
 		if err == nil && publication.State == "conflict" {
-			publication.Commit, err = c.bringTogether(ctx, message)
+			publication.Commit, err = c.mergePublishedIntoDraft(ctx, message)
 		}
 		if err != nil || edit.IsZero() {
 			return publication, err
 		}
-		outcome := c.await(ctx, edit)
+		outcome := c.awaitOutcome(ctx, edit)
 		switch {
 		case outcome == nil:
 			publication.State = "waiting"
@@ -62,7 +65,7 @@ func (c *Service) publish(ctx context.Context, message string) (api.Publication,
 			if merged {
 				publication.State = "merged"
 			}
-			return publication, c.catchUp(ctx)
+			return publication, c.applyPublished(ctx)
 		case outcome.Reason.Code != record.ReasonClaimed:
 			return publication, fault.New(fault.Forbidden, op, outcome.Reason.Sentence)
 		}
@@ -74,25 +77,25 @@ func (c *Service) publish(ctx context.Context, message string) (api.Publication,
 	return api.Publication{}, fault.New(fault.Conflict, op, "Others kept publishing at the same moment. Your draft is kept; publish it again.")
 }
 
-// publishTries is how often a publication is merged and offered again when others were faster.
-const publishTries = 5
+// maxPublishAttempts limits how often a publication is merged and submitted again after being overtaken.
+const maxPublishAttempts = 5
 
-// offer makes the edit that publishes the draft, or says why there is nothing to publish.
-func (c *Service) offer(ctx context.Context, message string) (api.Publication, record.EditID, error) {
+// submit appends the edit that publishes the draft. If it returns a zero edit id, the result's state says why nothing was submitted.
+func (c *Service) submit(ctx context.Context, message string) (api.Publication, record.EditID, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	var none record.EditID
-	from, published, err := c.top(ctx)
+	from, published, err := c.publicationBase(ctx)
 	if err != nil {
 		return api.Publication{}, none, err
 	}
-	draft, conflicts, err := c.onTop(ctx, published, message)
+	draft, conflicts, err := c.rebaseDraft(ctx, published, message)
 	if err != nil || len(conflicts) > 0 {
 		return api.Publication{State: "conflict", Commit: string(draft), Conflicts: conflicts}, none, err
 	}
 	if draft == published {
 		state := "nothing"
-		if c.pending() == published {
+		if c.pendingCommit() == published {
 			state = "waiting"
 		}
 		return api.Publication{State: state, Commit: string(published)}, none, nil
@@ -102,9 +105,9 @@ func (c *Service) offer(ctx context.Context, message string) (api.Publication, r
 		return api.Publication{}, none, err
 	}
 	if _, problems := c.env.Schema.Load(tree); len(problems) > 0 {
-		return api.Publication{State: "refused", Commit: string(draft), Problems: problemsOf(problems)}, none, nil
+		return api.Publication{State: "refused", Commit: string(draft), Problems: problemViews(problems)}, none, nil
 	}
-	pack, err := c.repository.Pack(ctx, shared(from), []config.Hash{draft})
+	pack, err := c.repository.Pack(ctx, commitsKnownEverywhere(from), []config.Hash{draft})
 	if err != nil {
 		return api.Publication{}, none, err
 	}
@@ -112,27 +115,28 @@ func (c *Service) offer(ctx context.Context, message string) (api.Publication, r
 	return api.Publication{Commit: string(draft)}, edit, err
 }
 
-// top gives the version that the next publication goes on from. What the draft is put on top of and what the swap expects have to be one, whatever moves the
-// branch meanwhile. A publication of this device that still waits counts when the draft holds it: whoever publishes twice before anybody decides must not meet
-// themselves as somebody else. from is "" before the first publication, and published the starter then.
-func (c *Service) top(ctx context.Context) (from, published config.Hash, err error) {
-	if from, err = c.takeIn(ctx); err != nil {
+// publicationBase returns the version on which the next publication builds. The draft's base and the value that the compare-and-swap
+// expects must be the same, however the branch moves meanwhile. A tentative publication of this device counts if the draft contains it,
+// so that publishing twice in a row does not conflict with itself. Before the first publication, from is "" and published is the
+// starter.
+func (c *Service) publicationBase(ctx context.Context) (from, published config.Hash, err error) {
+	if from, err = c.importPublications(ctx); err != nil {
 		return "", "", err
 	}
-	if waiting := c.pending(); waiting != "" {
-		held, err := c.draftHolds(waiting)
+	if waiting := c.pendingCommit(); waiting != "" {
+		held, err := c.draftContains(waiting)
 		if err != nil || held {
 			return waiting, waiting, err
 		}
 	}
 	if from == "" {
-		return from, c.force.Load().Commit, nil
+		return from, c.current.Load().Commit, nil
 	}
 	return from, from, nil
 }
 
-// draftHolds reports whether the draft goes on from a version. One that is not here any more is in no draft.
-func (c *Service) draftHolds(version config.Hash) (bool, error) {
+// draftContains reports whether a version is an ancestor of the draft. A version that is not in the repository is not.
+func (c *Service) draftContains(version config.Hash) (bool, error) {
 	if _, err := c.repository.Version(version); fault.Is(err, fault.NotFound) {
 		return false, nil
 	}
@@ -143,21 +147,21 @@ func (c *Service) draftHolds(version config.Hash) (bool, error) {
 	return c.repository.IsAncestor(version, draft)
 }
 
-// pending gives the version that this device's last publication brings which nobody has decided; "" when none waits.
-func (c *Service) pending() (to config.Hash) {
+// pendingCommit returns the commit of this device's latest tentative publication, or "".
+func (c *Service) pendingCommit() (to config.Hash) {
 	for _, edit := range c.env.Store.PendingOf(desk.RepositoryID) {
 		for _, m := range edit.Mutations {
 			if edit.ID.Device == c.env.Device && m.Op == record.OpClaim {
-				to = config.Hash(m.Value.AsText()) // the later one, as they come by time
+				to = config.Hash(m.Value.AsText()) // the latest wins, because the edits are in time order
 			}
 		}
 	}
 	return to
 }
 
-// onTop gives one commit that holds the draft and has the published commit as a parent: the draft's changes as one version, or, where the published branch
-// moved since the draft began, a merge of both. The draft goes on from it.
-func (c *Service) onTop(ctx context.Context, published config.Hash, message string) (config.Hash, []string, error) {
+// rebaseDraft turns the draft into one commit whose parent is the published commit: a squash, or a merge if the published branch has
+// moved. It moves the draft there, or returns the conflicting paths.
+func (c *Service) rebaseDraft(ctx context.Context, published config.Hash, message string) (config.Hash, []string, error) {
 	draft, err := c.repository.Head(branchDraft)
 	if err != nil || draft == published {
 		return draft, nil, err
@@ -168,22 +172,22 @@ func (c *Service) onTop(ctx context.Context, published config.Hash, message stri
 	}
 	var one config.Hash
 	if above {
-		one, err = c.asOne(ctx, published, draft, message)
+		one, err = c.squash(ctx, published, draft, message)
 	} else {
 		var merged config.Merged
-		merged, err = c.repository.Merge(ctx, "", published, draft, c.entry(message))
+		merged, err = c.repository.Merge(ctx, "", published, draft, c.commitInfo(message))
 		if one = merged.Commit; err == nil && len(merged.Conflicts) > 0 {
-			return draft, pathsOf(merged.Conflicts), nil
+			return draft, conflictPaths(merged.Conflicts), nil
 		}
 	}
 	if err != nil {
 		return "", nil, err
 	}
-	return one, nil, c.move(ctx, branchDraft, one)
+	return one, nil, c.moveBranch(ctx, branchDraft, one)
 }
 
-// asOne makes one version of all that the draft changed, with the versions that it has merged as further parents.
-func (c *Service) asOne(ctx context.Context, published, draft config.Hash, message string) (config.Hash, error) {
+// squash makes one commit of all the draft's changes, with the versions that it merged as further parents.
+func (c *Service) squash(ctx context.Context, published, draft config.Hash, message string) (config.Hash, error) {
 	before, err := c.repository.ReadTree(ctx, published)
 	if err != nil {
 		return "", err
@@ -192,14 +196,14 @@ func (c *Service) asOne(ctx context.Context, published, draft config.Hash, messa
 	if err != nil {
 		return "", err
 	}
-	others, err := c.broughtIn(published, draft)
+	others, err := c.mergedParents(published, draft)
 	if err != nil {
 		return "", err
 	}
-	return c.repository.Commit(ctx, append([]config.Hash{published}, others...), EditsBetween(before, after), c.entry(message))
+	return c.repository.Commit(ctx, append([]config.Hash{published}, others...), EditsBetween(before, after), c.commitInfo(message))
 }
 
-// EditsBetween gives what makes one version of the files of another, by path.
+// EditsBetween returns the file edits that turn one tree into another, sorted by path.
 func EditsBetween(before, after config.Tree) []config.FileEdit {
 	var changes []config.FileEdit
 	for name, text := range after {
@@ -216,7 +220,7 @@ func EditsBetween(before, after config.Tree) []config.FileEdit {
 	return changes
 }
 
-func pathsOf(conflicts []config.FileConflict) []string {
+func conflictPaths(conflicts []config.FileConflict) []string {
 	paths := make([]string, 0, len(conflicts))
 	for _, conflict := range conflicts {
 		paths = append(paths, conflict.Path)
@@ -224,20 +228,21 @@ func pathsOf(conflicts []config.FileConflict) []string {
 	return paths
 }
 
-// shared names the commits whose objects every replica has. The starter is made by each version of the program itself, so it does not count.
-func shared(from config.Hash) []config.Hash {
+// commitsKnownEverywhere returns the commits whose objects every replica has. The starter does not count, because each program version
+// writes its own.
+func commitsKnownEverywhere(from config.Hash) []config.Hash {
 	if from == "" {
 		return nil
 	}
 	return []config.Hash{from}
 }
 
-// awaitTime is how long a publication waits for the cluster before it is left to wait on its own.
-const awaitTime = 3 * time.Second
+// outcomeTimeout is how long Publish waits for the leader before it reports the publication as waiting.
+const outcomeTimeout = 3 * time.Second
 
-// await gives the outcome of an edit, or nil when nobody decided it in time.
-func (c *Service) await(ctx context.Context, edit record.EditID) *record.Outcome {
-	ctx, cancel := context.WithTimeout(ctx, awaitTime)
+// awaitOutcome returns an edit's outcome, or nil if it is not decided in time.
+func (c *Service) awaitOutcome(ctx context.Context, edit record.EditID) *record.Outcome {
+	ctx, cancel := context.WithTimeout(ctx, outcomeTimeout)
 	defer cancel()
 	var outcome *record.Outcome
 	err := storewatch.Until(ctx, c.env.Store, func() (decided bool, err error) {
@@ -250,30 +255,33 @@ func (c *Service) await(ctx context.Context, edit record.EditID) *record.Outcome
 	return outcome
 }
 
-// retry offers again what waited and was overtaken by others, if somebody asked for a look and no publication is under way: that one looks when it is over.
-func (c *Service) retry(ctx context.Context) {
-	for c.again.Load() && c.publishing.TryLock() {
-		c.again.Store(false)
-		err := c.offerOvertaken(ctx)
-		c.publishing.Unlock()
+// retryIfRequested resubmits overtaken publications if Follow has asked for it. If a publication is in progress, that one does so when
+// it ends.
+func (c *Service) retryIfRequested(ctx context.Context) {
+	for c.retryRequested.Load() && c.publishMu.TryLock() {
+		c.retryRequested.Store(false)
+		err := c.resubmitOvertaken(ctx)
+		c.publishMu.Unlock()
 		if err != nil {
 			c.env.Log.Error("a publication could not be offered again", "error", err)
 		}
 	}
 }
 
-func (c *Service) offerOvertaken(ctx context.Context) error {
-	if c.pending() != "" {
-		return nil // what comes of it decides
+// resubmitOvertaken dismisses this device's overtaken publications and submits the draft again, unless a publication is still
+// tentative.
+func (c *Service) resubmitOvertaken(ctx context.Context) error {
+	if c.pendingCommit() != "" {
+		return nil // its outcome decides what happens next
 	}
 	dismissed, err := c.dismissOvertaken(ctx)
 	if err == nil && dismissed > 0 {
-		_, _, err = c.offer(ctx, "Merge with what was published meanwhile")
+		_, _, err = c.submit(ctx, "Merge with what was published meanwhile")
 	}
 	return err
 }
 
-// dismissOvertaken settles this device's overtaken publications, and gives how many there were: what they held is in the draft.
+// dismissOvertaken marks this device's overtaken publications as settled and returns their number. Their content is still in the draft.
 func (c *Service) dismissOvertaken(ctx context.Context) (int, error) {
 	overtaken, err := c.OvertakenPublications(ctx)
 	if err != nil || len(overtaken) == 0 {
@@ -287,7 +295,8 @@ func (c *Service) dismissOvertaken(ctx context.Context) (int, error) {
 	return len(overtaken), err
 }
 
-// OvertakenPublications gives this device's publications that others were faster than and that it has not settled.
+// OvertakenPublications returns this device's publications that were parked because another one came first, and that are not settled
+// yet.
 func (c *Service) OvertakenPublications(ctx context.Context) ([]record.EditID, error) {
 	settled := map[record.EditID]bool{}
 	for _, edit := range c.env.Store.PendingOf(desk.RepositoryID) {

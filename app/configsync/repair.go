@@ -13,37 +13,37 @@ import (
 	"holdfast/backend/engine/store"
 )
 
-// The names of the checks of the configuration's folder.
+// The names of the repository's health checks.
 const (
 	checkConfiguration        = "configuration"
 	checkConfigurationLost    = "configuration_lost"
 	checkConfigurationRefused = "configuration_refused"
 )
 
-// mended is what the store keeps of the last time that the folder was mended: whoever starts the program next may not be who has it mended.
-type mended struct {
+// repairNote records the last repair. It is saved because the start that repairs the repository may not be one that a user sees.
+type repairNote struct {
 	At time.Time `json:"at"`
-	// DraftLost says that the draft is not as it was: the last changes of it, or all, could not be read.
+	// DraftLost says that some or all changes of the draft could not be recovered.
 	DraftLost bool `json:"draftLost"`
 }
 
 const (
-	mendedName = "configuration/mended"
-	mendedTold = 24 * time.Hour // how long people are told
+	repairNoteKey      = "configuration/mended"
+	repairNoticePeriod = 24 * time.Hour // how long people are told
 )
 
-// move points a branch at a commit, and keeps a copy of what it brings.
-func (c *Service) move(ctx context.Context, branch string, to config.Hash) error {
+// moveBranch points a branch at a commit and updates the branch's backup copy.
+func (c *Service) moveBranch(ctx context.Context, branch string, to config.Hash) error {
 	if err := c.repository.SetHead(branch, to); err != nil {
 		return err
 	}
-	c.keep(ctx, branch)
+	c.backUpBranch(ctx, branch)
 	return nil
 }
 
-// keep copies a branch, so that no single damaged file costs anything of it. The draft goes on from the published one, which has a copy of its own. Work goes
-// on without copies.
-func (c *Service) keep(ctx context.Context, branch string) {
+// backUpBranch copies a branch, so that no single damaged file loses any of it. The draft's copy leaves out what the published branch's
+// copy holds. A failure is only logged.
+func (c *Service) backUpBranch(ctx context.Context, branch string) {
 	var have []config.Hash
 	if branch == branchDraft {
 		published, err := c.repository.Head(branchMain)
@@ -57,45 +57,45 @@ func (c *Service) keep(ctx context.Context, branch string) {
 	}
 }
 
-// mend makes the folder whole again: from the copies of both branches, from all publications that this device holds, and from what can be read of the rest.
-func (c *Service) mend(ctx context.Context) error {
+// repair rebuilds the repository from the copies of both branches, the publications in the store, and whatever else is still readable.
+func (c *Service) repair(ctx context.Context) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	newest := c.repository.Newest()
 	if err := c.repository.Mend(); err != nil {
 		return err
 	}
-	first, err := c.starter(ctx)
+	first, err := c.commitStarter(ctx)
 	if err != nil {
 		return err
 	}
 	keptMain, keptErr := c.repository.Kept(ctx, branchMain)
 	c.unpackAll(ctx)
-	published, err := c.settleBranch(ctx, branchMain, keptMain, first)
+	published, err := c.repairBranch(ctx, branchMain, keptMain, first)
 	if err != nil {
 		return err
 	}
 	keptDraft, draftErr := c.repository.Kept(ctx, branchDraft)
 	c.env.Log.Info("copies of the configuration were read", "published", keptErr, "draft", draftErr)
-	whole, err := c.wholeHead(ctx, branchDraft)
+	whole, err := c.intactHead(ctx, branchDraft)
 	if err != nil {
 		return err
 	}
 	lost := whole == "" && draftErr != nil
 	if lost {
-		if keptDraft, err = c.remnant(ctx, newest, published); err != nil {
+		if keptDraft, err = c.salvageDraft(ctx, newest, published); err != nil {
 			return err
 		}
 	}
-	if _, err := c.settleBranch(ctx, branchDraft, keptDraft, published); err != nil {
+	if _, err := c.repairBranch(ctx, branchDraft, keptDraft, published); err != nil {
 		return err
 	}
-	return c.noteMended(ctx, mended{At: c.env.Wall(), DraftLost: lost})
+	return c.saveRepairNote(ctx, repairNote{At: c.env.Wall(), DraftLost: lost})
 }
 
-// unpackAll takes in every publication, also those that nobody has decided yet. One that cannot be taken in is left to the next meeting with others.
+// unpackAll imports every publication, including tentative ones. One that fails is logged and left to the next sync.
 func (c *Service) unpackAll(ctx context.Context) {
-	err := desk.EachVolume(tentative{c.env.Store}, func(volume *record.State) error {
+	err := desk.EachVolume(tentativeReader{c.env.Store}, func(volume *record.State) error {
 		for _, item := range volume.Fields[desk.FieldPacks].Items {
 			if err := c.repository.Unpack(ctx, item.Value.AsNamed()[desk.ItemPack].AsBytes()); err != nil {
 				c.env.Log.Warn("a publication could not be taken in", "error", err)
@@ -108,22 +108,23 @@ func (c *Service) unpackAll(ctx context.Context) {
 	}
 }
 
-// tentative reads records as this device shows them, with what nobody has decided yet.
-type tentative struct{ store *store.Store }
+// tentativeReader reads records with their tentative edits applied, in place of the committed ones.
+type tentativeReader struct{ store *store.Store }
 
-// Committed gives a record as it is shown.
-func (t tentative) Committed(id record.ID) (*record.State, error) { return t.store.View(id) }
+// Committed returns the record with its tentative edits.
+func (t tentativeReader) Committed(id record.ID) (*record.State, error) { return t.store.View(id) }
 
-// wholeHead gives the commit of a branch if all that it leads to can be read, and otherwise "".
-func (c *Service) wholeHead(ctx context.Context, branch string) (config.Hash, error) {
+// intactHead returns a branch's commit if everything reachable from it can be read, and otherwise "".
+func (c *Service) intactHead(ctx context.Context, branch string) (config.Hash, error) {
 	head, err := c.repository.Head(branch)
 	if err != nil {
 		return "", nil
 	}
-	return c.whole(ctx, head)
+	return c.intactCommit(ctx, head)
 }
 
-func (c *Service) whole(ctx context.Context, head config.Hash) (config.Hash, error) {
+// intactCommit returns head if everything reachable from it can be read, and otherwise "".
+func (c *Service) intactCommit(ctx context.Context, head config.Hash) (config.Hash, error) {
 	if head == "" {
 		return "", nil
 	}
@@ -134,28 +135,28 @@ func (c *Service) whole(ctx context.Context, head config.Hash) (config.Hash, err
 	return head, err
 }
 
-// settleBranch leaves a branch where it is if it can be read from there, and moves it otherwise to its copy, or else to the commit that it can go on from. It
-// gives where the branch stands.
-func (c *Service) settleBranch(ctx context.Context, branch string, kept, otherwise config.Hash) (config.Hash, error) {
-	head, err := c.wholeHead(ctx, branch)
+// repairBranch leaves an intact branch alone. It moves a damaged one to its backup copy or, if that is damaged too, to the fallback. It
+// returns the branch's commit.
+func (c *Service) repairBranch(ctx context.Context, branch string, kept, fallback config.Hash) (config.Hash, error) {
+	head, err := c.intactHead(ctx, branch)
 	if err != nil {
 		return "", err
 	}
 	if head != "" {
-		c.keep(ctx, branch)
+		c.backUpBranch(ctx, branch)
 		return head, nil
 	}
-	if kept, err = c.whole(ctx, kept); err != nil {
+	if kept, err = c.intactCommit(ctx, kept); err != nil {
 		return "", err
 	}
 	if kept == "" {
-		kept = otherwise
+		kept = fallback
 	}
-	return kept, c.move(ctx, branch, kept)
+	return kept, c.moveBranch(ctx, branch, kept)
 }
 
-// remnant makes a version of what can be read of a draft that has no copy; "" when nothing of one is left.
-func (c *Service) remnant(ctx context.Context, newest, published config.Hash) (config.Hash, error) {
+// salvageDraft commits what can still be read of a draft that has no backup copy. It returns "" if nothing is left.
+func (c *Service) salvageDraft(ctx context.Context, newest, published config.Hash) (config.Hash, error) {
 	if newest == "" {
 		return "", nil
 	}
@@ -167,39 +168,39 @@ func (c *Service) remnant(ctx context.Context, newest, published config.Hash) (c
 	if err != nil {
 		return "", err
 	}
-	return c.repository.Commit(ctx, []config.Hash{published}, EditsBetween(before, found), c.entry("Bring back what was left of the draft"))
+	return c.repository.Commit(ctx, []config.Hash{published}, EditsBetween(before, found), c.commitInfo("Bring back what was left of the draft"))
 }
 
-// VerifyAndRepair reads all that the branches lead to, and mends it where something is damaged.
+// VerifyAndRepair reads everything reachable from both branches, and repairs the repository if something is damaged.
 func (c *Service) VerifyAndRepair(ctx context.Context) error {
 	for _, branch := range []string{branchMain, branchDraft} {
-		head, err := c.wholeHead(ctx, branch)
+		head, err := c.intactHead(ctx, branch)
 		if err != nil {
 			return err
 		}
 		if head == "" {
-			if err := c.mend(ctx); err != nil {
+			if err := c.repair(ctx); err != nil {
 				return err
 			}
-			return c.catchUp(ctx)
+			return c.applyPublished(ctx)
 		}
-		c.keep(ctx, branch) // folders of older programs have no copies
+		c.backUpBranch(ctx, branch) // folders of older programs have no copies
 	}
 	return nil
 }
 
-// unreadable reports whether an error says that a part of the repository is damaged or missing.
-func unreadable(err error) bool { return fault.Is(err, fault.Corrupt) || fault.Is(err, fault.NotFound) }
+// isDamage reports whether err means that part of the repository is corrupt or missing.
+func isDamage(err error) bool { return fault.Is(err, fault.Corrupt) || fault.Is(err, fault.NotFound) }
 
-func (c *Service) noteMended(ctx context.Context, note mended) error {
+func (c *Service) saveRepairNote(ctx context.Context, note repairNote) error {
 	raw, err := json.Marshal(note)
 	if err != nil {
 		return fault.Wrap(err, fault.Internal, "program.noteMended", "What was mended could not be written down.")
 	}
-	return c.env.Store.SetMeta(ctx, mendedName, raw)
+	return c.env.Store.SetMeta(ctx, repairNoteKey, raw)
 }
 
-// Verify reads and mends the whole folder, and says how it stands.
+// Verify verifies and repairs the repository, and returns its health checks, at least one.
 func (c *Service) Verify(ctx context.Context) ([]api.Check, error) {
 	if err := c.VerifyAndRepair(ctx); err != nil {
 		return nil, err
@@ -211,18 +212,18 @@ func (c *Service) Verify(ctx context.Context) ([]api.Check, error) {
 	return checks, err
 }
 
-// Checks says what people should know of the configuration's folder.
+// Checks returns warnings about a refused version or a recent repair.
 func (c *Service) Checks() ([]api.Check, error) {
 	var checks []api.Check
 	if refused := c.refused.Load(); refused != nil && *refused != "" {
 		checks = append(checks, api.Check{Name: checkConfigurationRefused, Sentence: *refused})
 	}
-	raw, err := c.env.Store.Meta(mendedName)
+	raw, err := c.env.Store.Meta(repairNoteKey)
 	if err != nil || len(raw) == 0 {
 		return checks, err
 	}
-	var note mended
-	if err := json.Unmarshal(raw, &note); err != nil || c.env.Wall().Sub(note.At).Abs() > mendedTold {
+	var note repairNote
+	if err := json.Unmarshal(raw, &note); err != nil || c.env.Wall().Sub(note.At).Abs() > repairNoticePeriod {
 		return checks, nil
 	}
 	check := api.Check{

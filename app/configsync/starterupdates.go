@@ -9,32 +9,33 @@ import (
 	"holdfast/backend/engine/config"
 )
 
-// StarterNews names the files of the starter pack that the draft lacks, or could add to.
+// StarterNews lists the starter pack's files that the draft lacks or that have additions.
 func (c *Service) StarterNews(ctx context.Context) (api.StarterNews, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	_, _, news, err := c.starterNews(ctx)
+	_, _, news, err := c.starterUpdates(ctx)
 	return api.StarterNews{Files: append([]string{}, slices.Sorted(maps.Keys(news))...)}, err
 }
 
-// TakeStarterNews puts them into the draft, for people to look through.
+// TakeStarterNews adds the files that StarterNews lists to the draft, for review.
 func (c *Service) TakeStarterNews(ctx context.Context) (api.ConfigEdited, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	draft, tree, news, err := c.starterNews(ctx)
+	draft, tree, news, err := c.starterUpdates(ctx)
 	if err != nil || len(news) == 0 {
 		return api.ConfigEdited{Commit: string(draft), Problems: []api.ConfigProblem{}, Notices: []api.ConfigProblem{}}, err
 	}
 	after := maps.Clone(tree)
 	maps.Copy(after, news)
-	commit, err := c.repository.Commit(ctx, []config.Hash{draft}, EditsBetween(tree, after), c.entry("Add what the starter pack has by now"))
+	commit, err := c.repository.Commit(ctx, []config.Hash{draft}, EditsBetween(tree, after), c.commitInfo("Add what the starter pack has by now"))
 	if err != nil {
 		return api.ConfigEdited{}, err
 	}
-	return c.drafted(ctx, commit)
+	return c.setDraft(ctx, commit)
 }
 
-func (c *Service) starterNews(ctx context.Context) (draft config.Hash, tree, news config.Tree, err error) {
+// starterUpdates returns the draft's commit and files, and the files that the starter pack would add or extend.
+func (c *Service) starterUpdates(ctx context.Context) (draft config.Hash, tree, news config.Tree, err error) {
 	if draft, err = c.repository.Head(branchDraft); err != nil {
 		return draft, nil, nil, err
 	}

@@ -16,14 +16,14 @@ import (
 	"holdfast/backend/service/task"
 )
 
-// words gives the API what a configuration calls things.
-type words struct{ of *config.Configuration }
+// vocabulary presents a loaded configuration to the API.
+type vocabulary struct{ of *config.Configuration }
 
 // Configuration returns the configuration itself.
-func (w words) Configuration() *config.Configuration { return w.of }
+func (w vocabulary) Configuration() *config.Configuration { return w.of }
 
-// Choices gives the keys that a field takes.
-func (w words) Choices(kind, field string) []api.Choice {
+// Choices returns the values that a field can take.
+func (w vocabulary) Choices(kind, field string) []api.Choice {
 	var choices []api.Choice
 	for _, choice := range w.of.Choices(kind, field) {
 		choices = append(choices, api.Choice{Key: choice.Key, Label: choice.Label, Hint: choice.Means, Icon: choice.Icon})
@@ -31,8 +31,8 @@ func (w words) Choices(kind, field string) []api.Choice {
 	return choices
 }
 
-// Templates gives the templates for new records of a kind.
-func (w words) Templates(kind string) []api.FormTemplate {
+// Templates returns the templates for new records of a kind.
+func (w vocabulary) Templates(kind string) []api.FormTemplate {
 	var templates []api.FormTemplate
 	defined, known := w.of.Kinds().Kind(kind)
 	for _, template := range w.of.Templates {
@@ -58,8 +58,8 @@ func (w words) Templates(kind string) []api.FormTemplate {
 	return templates
 }
 
-// Tasks gives what has to be done for a record that is made by a template.
-func (w words) Tasks(kind, template string) []task.Planned {
+// Tasks returns the tasks that a template plans for a new record.
+func (w vocabulary) Tasks(kind, template string) []task.Planned {
 	for _, one := range w.of.Templates {
 		if one.Kind == kind && one.Key == template {
 			return one.Tasks
@@ -68,8 +68,8 @@ func (w words) Tasks(kind, template string) []task.Planned {
 	return nil
 }
 
-// Replies gives the texts that people send often, for records of a kind.
-func (w words) Replies(kind string) []api.ReadyReply {
+// Replies returns the canned responses for records of a kind.
+func (w vocabulary) Replies(kind string) []api.ReadyReply {
 	var replies []api.ReadyReply
 	for _, reply := range w.of.Replies {
 		if reply.Kind != "" && reply.Kind != kind {
@@ -97,21 +97,22 @@ func (w words) Replies(kind string) []api.ReadyReply {
 	return replies
 }
 
-// Macros gives what people do to records by one key.
-func (w words) Macros() []automation.Macro { return w.of.Macros }
+// Macros returns the configured macros.
+func (w vocabulary) Macros() []automation.Macro { return w.of.Macros }
 
-// Forms gives what people can fill in.
-func (w words) Forms() []form.Form { return w.of.Forms }
+// Forms returns the request forms.
+func (w vocabulary) Forms() []form.Form { return w.of.Forms }
 
-// Calendar gives a calendar by its key.
-func (w words) Calendar(key string) *sla.Calendar { return w.of.Calendars[key] }
+// Calendar returns the calendar with the given key, or nil.
+func (w vocabulary) Calendar(key string) *sla.Calendar { return w.of.Calendars[key] }
 
-func (w words) Letterhead() (organisation string, lines []string) {
+// Letterhead returns the organisation's name and address lines for PDFs.
+func (w vocabulary) Letterhead() (organisation string, lines []string) {
 	return w.of.Letterhead.Organisation, w.of.Letterhead.Lines
 }
 
-// Agreements gives what teams have agreed to, with the service level that it belongs to.
-func (w words) Agreements(isTeam func(file, name string) bool) []api.AgreedTarget {
+// Agreements returns the OLA and supplier targets of the parties that isTeam selects, each with its SLA and priorities.
+func (w vocabulary) Agreements(isTeam func(file, name string) bool) []api.AgreedTarget {
 	var agreed []api.AgreedTarget
 	for _, level := range w.of.SLA {
 		for _, promise := range level.Promises {
@@ -134,8 +135,8 @@ func (w words) Agreements(isTeam func(file, name string) bool) []api.AgreedTarge
 	return agreed
 }
 
-// Dashboards gives those of the configuration.
-func (w words) Dashboards() []metrics.Dashboard { return w.of.Dashboards }
+// Dashboards returns the configured dashboards.
+func (w vocabulary) Dashboards() []metrics.Dashboard { return w.of.Dashboards }
 
-// Clockwork names the version of life cycles and service levels.
-func (w words) Clockwork() string { return w.of.Clockwork }
+// Clockwork returns a fingerprint of the workflows and SLAs.
+func (w vocabulary) Clockwork() string { return w.of.Clockwork }

@@ -10,11 +10,11 @@ import (
 	"holdfast/sync/enrol"
 )
 
-// Keys is what opens an encrypted data folder, or encrypts a new one.
+// Keys holds the secrets that open an encrypted data folder or encrypt a new one.
 type Keys struct {
 	Keyring    vault.Keyring // nil: this computer has none
 	Passphrase string        // set: used in place of the keyring
-	Again      string        // the passphrase once more, to make it the folder's new one beside Recovery
+	Again      string        // the passphrase repeated; with Recovery, it makes Passphrase the folder's new one
 	Recovery   string        // the recovery code; set: used in place of the others
 }
 
@@ -23,8 +23,8 @@ func (k Keys) Means() vault.Means {
 	return vault.Means{Keyring: k.Keyring, Passphrase: k.Passphrase, Again: k.Again, Recovery: k.Recovery}
 }
 
-// Unlock gets the key of an encrypted folder; a plain one has none. A folder that needed its recovery code opens without it from now on where that can be done,
-// but never with a passphrase that may be mistyped: then it stays shut.
+// Unlock sets Key if the folder is encrypted. After the recovery code was used, it tries to make the folder open without the code in
+// future. If the new passphrase was not confirmed, the folder stays locked, because it may be mistyped.
 func (f *Folder) Unlock(keys Keys) error {
 	exists, err := vault.Exists(f.Dir)
 	if err != nil || !exists {
@@ -46,15 +46,17 @@ func (f *Folder) Unlock(keys Keys) error {
 	return nil
 }
 
-// LoadDevice reads this device's own key, which is encrypted like the rest of the folder. A first run has it in the clear until it is over: see settle.
+// LoadDevice reads or creates this device's private key, which is encrypted like the rest of the folder. During the first run it is
+// stored unencrypted until the site is set up.
 func (f *Folder) LoadDevice() (err error) {
 	f.Device, err = enrol.LoadOrCreateDevice(f.Path("device", "key"), f.Key, f.Random)
 	return ExplainWrongKey(err)
 }
 
-// Encrypt encrypts a new folder when that is wished, and gives its recovery code, "" for a plain folder. A first run that did not end may have left an encrypted
-// store: it is gone on with, under a new recovery code, because nobody has seen the first one. A passphrase that a person gave goes before that of the environment.
-func (f *Folder) Encrypt(wished bool, passphrase string) (recovery string, err error) {
+// Encrypt prepares a new folder, encrypted if wanted, and returns its recovery code, or "" if it is not encrypted. An encrypted store
+// left by an unfinished first run is kept, under a new recovery code, because nobody has seen the first. A non-empty passphrase takes
+// precedence over the one in Keys.
+func (f *Folder) Encrypt(wanted bool, passphrase string) (recovery string, err error) {
 	keys := f.Keys
 	keys.Passphrase = cmp.Or(passphrase, keys.Passphrase)
 	left, err := vault.Exists(f.Dir)
@@ -73,7 +75,7 @@ func (f *Folder) Encrypt(wished bool, passphrase string) (recovery string, err e
 		if err := vault.Discard(f.Dir); err != nil {
 			return "", err
 		}
-	case wished && stored:
+	case wanted && stored:
 		return "", fault.New(
 			fault.Conflict,
 			"program.lock",
@@ -81,14 +83,15 @@ func (f *Folder) Encrypt(wished bool, passphrase string) (recovery string, err e
 		)
 	}
 	f.Key = nil
-	if !wished {
+	if !wanted {
 		return "", nil
 	}
 	f.Key, recovery, err = vault.Create(f.Dir, vault.Wish{Passphrase: keys.Passphrase}, keys.Keyring, f.Random)
 	return recovery, err
 }
 
-// ExplainWrongKey says what a store or a device's key that does not open with this folder's key needs: whoever has the recovery code still needs the vault.
+// ExplainWrongKey adds advice to an error that says the store or the device key does not open with the folder's key: even with the
+// recovery code, the vault file is needed. Other errors are returned unchanged.
 func ExplainWrongKey(err error) error {
 	if !fault.Is(err, store.WrongKey) && !fault.Is(err, enrol.DeviceKeySealed) {
 		return err

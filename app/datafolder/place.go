@@ -9,17 +9,17 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// Place is what a device remembers of its part in the network.
+// Place is what a device remembers of its part in the cluster.
 type Place struct {
-	// Embedded: the device is a group of its own, with no port for other nodes.
+	// Embedded means that the device is a single-node Raft cluster that accepts no other nodes.
 	Embedded bool `json:"embedded"`
 	// Listen is where the device listened last, so that others find it again.
 	Listen string `json:"listen"`
-	// Generation is that of the group of which the device is a member; 0 while the cluster was never recovered.
+	// Generation is that of the device's Raft cluster, or 0 if the cluster was never recovered.
 	Generation uint64 `json:"generation,omitempty"`
-	// Refounds: the device recovered the cluster and has not begun the new group yet.
+	// Refounds means that the device has recovered the cluster and has yet to found the new Raft cluster.
 	Refounds bool `json:"refounds,omitempty"`
-	// Behind is by how much the device's clock was behind those of the nodes when they last met.
+	// Behind is how far the device's clock was behind the nodes' clocks when they last connected.
 	Behind time.Duration `json:"behind,omitempty"`
 }
 

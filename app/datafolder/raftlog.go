@@ -9,12 +9,12 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// RaftLogAsidePrefix begins the name of what is left of a lost group's log.
+// RaftLogAsidePrefix starts the name of a Raft log that was set aside.
 const RaftLogAsidePrefix = "raft.before-"
 
-// SetRaftLogAside puts the log of the lost group aside; it is never read again.
+// SetRaftLogAside renames the Raft log of a replaced cluster. It is never read again.
 func (f *Folder) SetRaftLogAside() error {
-	if err := upgrade.Drop(f.Dir); err != nil { // it holds that log too
+	if err := upgrade.Drop(f.Dir); err != nil { // the pre-upgrade copy holds that log too
 		return err
 	}
 	aside := f.Path(RaftLogAsidePrefix + f.Wall().UTC().Format("20060102T150405.000"))

@@ -26,7 +26,7 @@ func openLater(t *testing.T, folder string, passed *atomic.Int64) *Program {
 
 func saveTickets(t *testing.T, p *Program, count int) []record.EditID {
 	t.Helper()
-	ids, err := p.entered().store.Append(t.Context(), ticketDrafts(t, 0, count, p.entered().actor().Person)...)
+	ids, err := p.currentSite().store.Append(t.Context(), ticketDrafts(t, 0, count, p.currentSite().actor().Person)...)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -60,14 +60,14 @@ func TestADeviceThatWasAwayFor400DaysLosesNothing(t *testing.T) {
 	save := func(at *Program, count int) []record.EditID { return saveTickets(t, at, count) }
 	save(p, 10)
 	waittest.For(t, "commit 10 on the other device", func() (any, bool) {
-		commit := other.entered().store.Frontier(lyon).Commit
+		commit := other.currentSite().store.Frontier(lyon).Commit
 		return commit, commit >= 10
 	})
 	if err := other.Services().Sync.Pause(); err != nil {
 		t.Fatal(err)
 	}
 	waiting := save(other, 300)
-	stood := other.entered().store.Frontier(lyon).Commit
+	stood := other.currentSite().store.Frontier(lyon).Commit
 	shutAt(t, other)
 	save(p, 100)
 	waitCommitted(t, p)
@@ -76,26 +76,26 @@ func TestADeviceThatWasAwayFor400DaysLosesNothing(t *testing.T) {
 	passed.Store(int64(400 * 24 * time.Hour))
 	p = open(home)
 	waittest.For(t, "the log to be trimmed", func() (any, bool) {
-		start, err := p.entered().store.LogStart(lyon)
+		start, err := p.currentSite().store.LogStart(lyon)
 		return start, err == nil && start > stood+1
 	})
 	other = open(away)
-	if got := other.entered().store.PendingCount(); got != 300 {
+	if got := other.currentSite().store.PendingCount(); got != 300 {
 		t.Fatalf("%d edits wait, want 300", got)
 	}
 	if err := other.Services().Sync.Resume(); err != nil {
 		t.Fatal(err)
 	}
 	waittest.For(t, "the device to catch up", func() (any, bool) {
-		s := other.entered().store
-		return fmt.Sprintf("%d tentative edits, frontier %+v", s.PendingCount(), s.Frontier(lyon)), s.PendingCount() == 0 && s.Frontier(lyon).Commit > stood && s.Frontier(lyon) == p.entered().store.Frontier(lyon)
+		s := other.currentSite().store
+		return fmt.Sprintf("%d tentative edits, frontier %+v", s.PendingCount(), s.Frontier(lyon)), s.PendingCount() == 0 && s.Frontier(lyon).Commit > stood && s.Frontier(lyon) == p.currentSite().store.Frontier(lyon)
 	})
 	for _, id := range waiting {
-		if outcome, decided := other.entered().store.Outcome(id); !decided || outcome.Result != record.Applied {
+		if outcome, decided := other.currentSite().store.Outcome(id); !decided || outcome.Result != record.Applied {
 			t.Fatalf("the edit %s came to %v", id, outcome)
 		}
 	}
-	if findings, err := other.entered().store.Verify(t.Context()); err != nil || len(findings) > 0 {
+	if findings, err := other.currentSite().store.Verify(t.Context()); err != nil || len(findings) > 0 {
 		t.Error(findings, err)
 	}
 }

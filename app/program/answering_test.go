@@ -23,11 +23,11 @@ func TestNobodyRecoversWhileNodesAnswer(t *testing.T) {
 	folder := t.TempDir()
 	desktop := joined(t, p, folder)
 	waittest.For(t, "the desktop to catch up", func() (any, bool) {
-		frontier := desktop.entered().store.Frontier("org")
-		return frontier, frontier == p.entered().store.Frontier("org")
+		frontier := desktop.currentSite().store.Frontier("org")
+		return frontier, frontier == p.currentSite().store.Frontier("org")
 	})
 	shutAt(t, desktop)
-	if _, err := recovery.Recover(t.Context(), ForRecovery(quietly(folder)), recovery.Recovering{Key: key}); !fault.Is(err, recovery.NodesAnswer) ||
+	if _, err := recovery.Recover(t.Context(), ForRecovery(quietly(folder)), recovery.RecoverOptions{Key: key}); !fault.Is(err, recovery.NodesAnswer) ||
 		!strings.Contains(fault.SentenceOf(err), cluster.DefaultDeviceName()) {
 		t.Errorf("a recovery beside a node that answers: %v", err)
 	}
@@ -35,13 +35,13 @@ func TestNobodyRecoversWhileNodesAnswer(t *testing.T) {
 	if _, err := p.Services().Sync.Backup(t.Context(), file); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := recovery.Restore(t.Context(), ForRecovery(quietly(fresh)), recovery.Restoring{File: file, Key: key}); !fault.Is(err, recovery.NodesAnswer) {
+	if _, err := recovery.Restore(t.Context(), ForRecovery(quietly(fresh)), recovery.RestoreOptions{File: file, Key: key}); !fault.Is(err, recovery.NodesAnswer) {
 		t.Errorf("a restore beside a node that answers: %v", err)
 	}
-	if done, err := recovery.Restore(t.Context(), ForRecovery(quietly(fresh)), recovery.Restoring{File: file, Key: key, Anyway: true}); err != nil || done.Former != 1 {
+	if done, err := recovery.Restore(t.Context(), ForRecovery(quietly(fresh)), recovery.RestoreOptions{File: file, Key: key, Anyway: true}); err != nil || done.Former != 1 {
 		t.Errorf("a restore that is wanted all the same: %+v, %v", done, err)
 	}
-	if _, err := recovery.Recover(t.Context(), ForRecovery(quietly(folder)), recovery.Recovering{Key: key, Anyway: true}); err != nil {
+	if _, err := recovery.Recover(t.Context(), ForRecovery(quietly(folder)), recovery.RecoverOptions{Key: key, Anyway: true}); err != nil {
 		t.Errorf("a recovery that is wanted all the same: %v", err)
 	}
 }

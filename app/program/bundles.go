@@ -10,19 +10,19 @@ import (
 	"holdfast/sync/session"
 )
 
-// startBundles lets work go to and fro in files.
+// startBundles starts the exchange of offline bundles.
 func (s *site) startBundles(context.Context) error {
 	c := s.program.config
 	var err error
 	s.bundles, err = bundles.New(bundles.Config{
 		Dir: s.program.folder.Path("bundles"),
 		Bundle: bundle.Config{
-			Credentials: s.replica.Trust, Store: s.store, Devices: s.replica.Roster, Readers: s.replica.ReadersOf, MayRead: s.replica.MayRead, CommitsFromRaft: s.sharing.Node() != nil,
-			Generation: s.sharing.Generation(), Generations: s.replica.Book,
-			Snapshots: session.SnapshotsOf(s.store), Blobs: s.store.Blobs(), Claims: s.sharing.Syncer().Claims(),
+			Credentials: s.replica.Trust, Store: s.store, Devices: s.replica.Roster, Readers: s.replica.ReadersOf, MayRead: s.replica.MayRead, CommitsFromRaft: s.cluster.Node() != nil,
+			Generation: s.cluster.Generation(), Generations: s.replica.Book,
+			Snapshots: session.SnapshotsOf(s.store), Blobs: s.store.Blobs(), Claims: s.cluster.Syncer().Claims(),
 			Wall: c.Wall, Random: c.Random, Log: c.Log,
 		},
-		Before: s.sharing.Syncer().NoteStandings,
+		Before: s.cluster.Syncer().NoteStandings,
 		Device: func(id record.DeviceID) string {
 			row, _ := s.tables.Row(identity.DeviceRecord(id))
 			return row.Title

@@ -17,7 +17,7 @@ import (
 func waitForSyncStatus(t *testing.T, p *Program, condition string, accept func(api.SyncStatus) bool) api.SyncStatus {
 	t.Helper()
 	return waittest.For(t, condition, func() (api.SyncStatus, bool) {
-		status := p.site.sharing.Status()
+		status := p.site.cluster.Status()
 		return status, accept(status)
 	})
 }

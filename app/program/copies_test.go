@@ -37,7 +37,7 @@ func TestAdministratorsAreToldOfACopiedDevice(t *testing.T) {
 	var made []record.ID
 	for range 2 {
 		one := openAt(t, first)
-		if err := one.site.sharing.Pause(); err != nil {
+		if err := one.site.cluster.Pause(); err != nil {
 			t.Fatal(err)
 		}
 		made = append(made, reportOnly(t, one))
@@ -46,7 +46,7 @@ func TestAdministratorsAreToldOfACopiedDevice(t *testing.T) {
 	}
 	meet := func() *Program {
 		one := openAt(t, first)
-		if err := one.site.sharing.Resume(); err != nil {
+		if err := one.site.cluster.Resume(); err != nil {
 			t.Fatal(err)
 		}
 		return one

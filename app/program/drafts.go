@@ -9,18 +9,19 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// draftsFolder lies in the data folder and holds what was typed and not yet saved.
+// draftsFolder is inside the data folder and holds what was typed but not saved yet.
 const draftsFolder = "drafts"
 
-// Drafts gives what was typed here and not yet saved.
+// Drafts returns what was typed on this device but not saved yet.
 func (p *Program) Drafts() *drafts.Drafts { return p.drafts }
 
-func (p *Program) draftsUnder(key []byte) *drafts.Drafts {
+// newDrafts returns the drafts encrypted with key, or unencrypted for nil.
+func (p *Program) newDrafts(key []byte) *drafts.Drafts {
 	return drafts.New(drafts.Config{Dir: p.folder.Path(draftsFolder), Key: key, Random: p.config.Random, Log: p.config.Log})
 }
 
-// dropRemovedDrafts forgets what was being made of a text that was removed for good since: it begins with that text.
-func (s *site) dropRemovedDrafts() error {
+// dropErasedDrafts deletes the drafts of fields that were erased since, because a draft starts from the field's text.
+func (s *site) dropErasedDrafts() error {
 	return s.program.drafts.Forget(func(draft *drafts.Draft) (bool, error) {
 		of, field, _ := strings.Cut(draft.Key, "/")
 		id, err := uuid.Parse(of)

@@ -8,15 +8,16 @@ import (
 	continuityapi "holdfast/backend/itsm/continuity/httpapi"
 )
 
-func (s *site) packKeeper() *emergencypack.Keeper {
+// newPackKeeper returns the keeper of this device's emergency pack.
+func (s *site) newPackKeeper() *emergencypack.Keeper {
 	return &emergencypack.Keeper{
 		File: filepath.Join(s.program.config.Data, "emergency-pack.json"), Now: s.program.config.Wall,
-		Make: func(ctx context.Context, kept emergencypack.Kept) (emergencypack.Files, error) {
+		Make: func(ctx context.Context, saved emergencypack.Kept) (emergencypack.Files, error) {
 			s.feed.CatchUp(ctx)
 			if ctx.Err() != nil {
 				return emergencypack.Files{}, ctx.Err()
 			}
-			return continuityapi.EmergencyPack(ctx, s.services, kept)
+			return continuityapi.EmergencyPack(ctx, s.services, saved)
 		},
 	}
 }

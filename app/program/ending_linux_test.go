@@ -89,17 +89,17 @@ func endedOnAFullDisk(t *testing.T, dir string) {
 		t.Fatal(err)
 	}
 	p := watched(t, folder)
-	if check := checkNamed(t, p, checkEndedFull); check.OK || !strings.Contains(check.Sentence, "disk was full") {
+	if check := checkNamed(t, p, checkCrashedDiskFull); check.OK || !strings.Contains(check.Sentence, "disk was full") {
 		t.Errorf("the next start says %+v", check)
 	}
-	kept, err := os.ReadFile(filepath.Join(folder, endedName))
+	kept, err := os.ReadFile(filepath.Join(folder, lastCrashName))
 	if err != nil || !strings.Contains(string(kept), "SIGBUS") || strings.Contains(string(kept), "\x00") {
 		t.Errorf("what the runtime said is not kept: %v, %q", err, kept)
 	}
 	shutAt(t, p)
 	p = watched(t, folder)
 	defer shutAt(t, p)
-	if check := checkNamed(t, p, checkEndedFull); check.Name != "" {
+	if check := checkNamed(t, p, checkCrashedDiskFull); check.Name != "" {
 		t.Errorf("after an end in order it says %+v", check)
 	}
 }

@@ -238,14 +238,14 @@ func BenchmarkIncrementalSync(b *testing.B) {
 			caughtUp(b, other, p)
 			var took []time.Duration
 			for b.Loop() {
-				if err := other.site.sharing.Pause(); err != nil {
+				if err := other.site.cluster.Pause(); err != nil {
 					b.Fatal(err)
 				}
 				retitle(b, p, changed, together)
 				p.site.feed.FlushIndex(b.Context())
 				other.site.feed.FlushIndex(b.Context())
 				start := time.Now()
-				if err := other.site.sharing.Resume(); err != nil {
+				if err := other.site.cluster.Resume(); err != nil {
 					b.Fatal(err)
 				}
 				caughtUp(b, other, p)

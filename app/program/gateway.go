@@ -16,7 +16,7 @@ import (
 	monitoringservice "holdfast/backend/itsm/monitoring/service"
 )
 
-// TakeInventories brings in what agents tell of devices, and gives for each why it was not taken, or nil.
+// TakeInventories imports the inventories that agents have sent. It returns an error or nil for each.
 func (p *Program) TakeInventories(ctx context.Context, all ...*inventory.Inventory) []error {
 	p.mu.Lock()
 	s := p.site
@@ -28,7 +28,8 @@ func (p *Program) TakeInventories(ctx context.Context, all ...*inventory.Invento
 	return s.imports.TakeInventories(ctx, all...)
 }
 
-// GatewaySecret gives what the addresses for other programs follow from. It is made at the first call, and anew when its file is gone.
+// GatewaySecret returns the secret from which the gateway's addresses are derived. It is created on first use, and again if its file is
+// lost.
 func (p *Program) GatewaySecret() ([]byte, error) {
 	const op = "program.GatewaySecret"
 	path := p.folder.Path("device", "gateway-secret")
@@ -43,8 +44,8 @@ func (p *Program) GatewaySecret() ([]byte, error) {
 // AlertsOf returns the function that takes the alerts of a source. Faults: fault.Forbidden (no such source, or not its token),
 // fault.Unavailable.
 func (p *Program) AlertsOf(source, token string) (gateway.TakeAlerts, error) {
-	s := p.entered()
-	if s == nil || s.sharing.Node() == nil {
+	s := p.currentSite()
+	if s == nil || s.cluster.Node() == nil {
 		return nil, fault.New(fault.Unavailable, "program.AlertsOf", "This device is no sync node, or is still starting. Send alerts to a node.")
 	}
 	state, err := monitoringservice.AuthorizeAlertSource(s.jobEnv, source, token)

@@ -45,9 +45,9 @@ func BenchmarkIdle(b *testing.B) {
 // upToDate waits until sharing says so.
 func upToDate(b testing.TB, p *Program) {
 	b.Helper()
-	changes, done := p.site.sharing.Syncer().Changes()
+	changes, done := p.site.cluster.Syncer().Changes()
 	defer done()
-	for p.site.sharing.Syncer().Status().State != syncer.UpToDate {
+	for p.site.cluster.Syncer().Status().State != syncer.UpToDate {
 		select {
 		case <-changes:
 		case <-b.Context().Done():

@@ -65,7 +65,7 @@ func TestTwoNodesAreOfferedTheSameInvite(t *testing.T) {
 	defer shutAt(t, first)
 	defer shutAt(t, second)
 	waittest.For(t, "the second node to know a leader", func() (any, bool) {
-		leader := second.site.sharing.Node().Leader()
+		leader := second.site.cluster.Node().Leader()
 		return leader, !leader.Leader.IsZero()
 	})
 	before := devicesOf(first)
@@ -77,7 +77,7 @@ func TestTwoNodesAreOfferedTheSameInvite(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			invite.Addresses = node.site.sharing.Addresses()
+			invite.Addresses = node.site.cluster.Addresses()
 			here, err := invite.Text()
 			if err != nil {
 				t.Fatal(err)

@@ -159,7 +159,7 @@ func TestListsFromTheDiskAreThoseMadeAnew(t *testing.T) {
 	tickets := []record.ID{report(t, p)}
 	for round := range 12 {
 		if draw.IntN(2) == 0 {
-			if err := other.site.sharing.Pause(); err != nil {
+			if err := other.site.cluster.Pause(); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -180,7 +180,7 @@ func TestListsFromTheDiskAreThoseMadeAnew(t *testing.T) {
 			t.Errorf("round %d: all records were read", round)
 		}
 		sameAnew(t, other)
-		if err := other.site.sharing.Resume(); err != nil {
+		if err := other.site.cluster.Resume(); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -45,7 +45,7 @@ func TestFiguresOfTheFileAreThoseMadeAnew(t *testing.T) {
 	reportOnly(t, p)
 	for _, damaged := range []bool{false, true} {
 		shutAt(t, p)
-		if _, err := os.Stat(p.folder.Path(figuresFile)); err != nil || damaged && os.Truncate(p.folder.Path(figuresFile), 999) != nil {
+		if _, err := os.Stat(p.folder.Path(metricCacheFile)); err != nil || damaged && os.Truncate(p.folder.Path(metricCacheFile), 999) != nil {
 			t.Fatal(err)
 		}
 		p = openAt(t, folder)
@@ -62,7 +62,7 @@ func BenchmarkDashboards(b *testing.B) {
 	for _, name := range []string{"first", "after a start"} {
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {
-				p.site.services.Tally = p.site.newTally()
+				p.site.services.Tally = p.site.newMetricCache()
 				asked[reportingapi.Report](b, p, "GET", "/reports/created", nil)
 			}
 		})

@@ -11,7 +11,7 @@ import (
 func TestTheOnlyDeviceLooksForNobody(t *testing.T) {
 	folder := t.TempDir()
 	first := founded(t, folder)
-	if !first.site.sharing.IsOnlyDevice() {
+	if !first.site.cluster.IsOnlyDevice() {
 		t.Error("a site that was just begun looks for others")
 	}
 	second := openAt(t, t.TempDir())
@@ -19,14 +19,14 @@ func TestTheOnlyDeviceLooksForNobody(t *testing.T) {
 	if _, err := second.Join(t.Context(), api.Joining{Invite: inviteFor(t, first, "desktop"), Person: "Ben"}); err != nil {
 		t.Fatal(err)
 	}
-	if second.site.sharing.IsOnlyDevice() {
+	if second.site.cluster.IsOnlyDevice() {
 		t.Error("a device that joined looks for nobody")
 	}
-	waittest.True(t, "the node to know of the second device", func() bool { return !first.site.sharing.IsOnlyDevice() })
+	waittest.True(t, "the node to know of the second device", func() bool { return !first.site.cluster.IsOnlyDevice() })
 	shutAt(t, first)
 	first = openAt(t, folder)
 	defer shutAt(t, first)
-	if first.site.sharing.IsOnlyDevice() {
+	if first.site.cluster.IsOnlyDevice() {
 		t.Error("after a start, the site's first device looks for nobody")
 	}
 }

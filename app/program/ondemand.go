@@ -10,7 +10,7 @@ import (
 
 // Store returns the store of this device's replica, or nil before the first run is done.
 func (p *Program) Store() *store.Store {
-	s := p.entered()
+	s := p.currentSite()
 	if s == nil {
 		return nil
 	}
@@ -19,7 +19,7 @@ func (p *Program) Store() *store.Store {
 
 // AwaitLists blocks until the lists show every edit that the store held when it was called, or until ctx ends.
 func (p *Program) AwaitLists(ctx context.Context) {
-	if s := p.entered(); s != nil {
+	if s := p.currentSite(); s != nil {
 		s.feed.CatchUp(ctx)
 	}
 }
@@ -27,7 +27,7 @@ func (p *Program) AwaitLists(ctx context.Context) {
 // RunDueJobs runs each of the leader's scheduled jobs once, at the current time of Config.Wall. It returns when their edits are proposed,
 // which may be before they are committed. On a device that is not the Raft leader it does nothing.
 func (p *Program) RunDueJobs(ctx context.Context) error {
-	if s := p.entered(); s != nil {
+	if s := p.currentSite(); s != nil {
 		return s.scheduler.RunLeaderJobs(ctx)
 	}
 	return nil
@@ -35,7 +35,7 @@ func (p *Program) RunDueJobs(ctx context.Context) error {
 
 // RunJob runs the job with the given name once, unless it belongs on another device.
 func (p *Program) RunJob(ctx context.Context, name string) error {
-	if s := p.entered(); s != nil {
+	if s := p.currentSite(); s != nil {
 		return s.scheduler.RunJob(ctx, name)
 	}
 	return nil

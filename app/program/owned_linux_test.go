@@ -13,7 +13,7 @@ import (
 
 func TestTheFolderOfSomebodyElseIsCalledThat(t *testing.T) {
 	folder := t.TempDir()
-	if err := checkOwned(folder); err != nil {
+	if err := checkReadable(folder); err != nil {
 		t.Fatalf("one's own is refused: %v", err)
 	}
 	mode := os.FileMode(0o700)
@@ -32,7 +32,7 @@ func TestTheFolderOfSomebodyElseIsCalledThat(t *testing.T) {
 	if err := os.Chmod(folder, mode); err != nil && mode == 0 {
 		t.Fatal(err)
 	}
-	err := checkOwned(folder)
+	err := checkReadable(folder)
 	if !fault.Is(err, fault.ReadOnly) || !strings.Contains(fault.SentenceOf(err), "another user") {
 		t.Errorf("it says %v", err)
 	}

@@ -1,4 +1,5 @@
-// Package program composes store, services and sharing into one value: what every way of running Holdfast runs.
+// Package program opens, unlocks, sets up and closes a data folder, and wires together the parts that run on it: store, configuration,
+// desk, read models, scheduler and cluster. The desktop, the node and the command line all run a Program.
 package program
 
 import (
@@ -41,21 +42,20 @@ const (
 	Node    = enrol.Node
 )
 
-// Config is what a program is made of.
+// Config is what Open needs.
 type Config struct {
 	Data    string // the data folder; made when it is missing
 	Version string
-	Listen  string // for other devices, host:port; DefaultListen when empty
-	// Advertise is what others are told in place of Listen, host:port each, where they reach this device by way of a forwarded port or another name;
-	// empty: where it listens.
+	Listen  string // host:port for other devices; cluster.DefaultListen when empty
+	// Advertise lists the host:port addresses that others are told instead of Listen, for a forwarded port or another name.
 	Advertise []string
 	Role      Role            // what a new device becomes; Desktop when empty
 	Prefs     string          // the settings' file; inside the data folder when empty
 	Keys      datafolder.Keys // for data folders that are encrypted
-	// Ask opens the program also where Keys do not open the data folder, and waits for somebody to unlock it in the interface.
+	// Ask lets Open succeed even if Keys do not unlock the data folder. The interface then asks for them.
 	Ask bool
-	// Crash has the Go runtime write what it says when it ends the program to a file, too, from its current offset on; nil ends that. A nil Crash: nobody
-	// writes it down.
+	// Crash makes the Go runtime also write its crash output to a file, from the file's current offset; a nil file ends that. If Crash
+	// is nil, crashes are not recorded.
 	Crash  func(*os.File) error
 	Wall   clock.Wall
 	Random io.Reader
@@ -65,32 +65,32 @@ type Config struct {
 
 // Program is one running Holdfast on one data folder. It is safe for concurrent use.
 type Program struct {
-	config  Config
-	prefs   *prefs.Prefs
-	drafts  *drafts.Drafts
-	folder  *datafolder.Folder
-	handler http.Handler
-	scripts sync.Map // the same for each person as whom tokens act
-	changes *broadcast.Hub
+	config           Config
+	prefs            *prefs.Prefs
+	drafts           *drafts.Drafts
+	folder           *datafolder.Folder
+	handler          http.Handler
+	handlersByPerson sync.Map // person id -> the API handler that acts as that person
+	changes          *broadcast.Hub
 
-	mu   sync.Mutex // held while a site is entered or left
-	site *site      // nil before the first run is done
-	shut fault.Code // what keeps the data folder shut until somebody unlocks it; "" where it is open. Guarded by mu.
-	// reserved is the port that a joining device has told the cluster of, until sharing takes it over. Guarded by mu.
+	mu       sync.Mutex // held while the site is opened or closed
+	site     *site      // nil before the first run is done
+	lockedBy fault.Code // why the data folder is locked; "" if it is open. Guarded by mu.
+	// reserved is the port that a joining device has announced, until the cluster service takes it over. Guarded by mu.
 	reserved net.Listener
 
-	life    context.Context // of what runs beside the site
+	life    context.Context // of the background work that outlives a reopening of the site
 	end     context.CancelFunc
 	running sync.WaitGroup
 
-	leaving sync.WaitGroup // a wipe under way
+	closing sync.WaitGroup // a wipe, restart or stand-down in progress
 
 	zoneOnce sync.Once
 	zone     *time.Location // of this computer
 }
 
-// defaults fills in the real clock and randomness.
-func defaults(c Config) Config {
+// withDefaults fills in the real clock and randomness.
+func withDefaults(c Config) Config {
 	if c.Wall == nil {
 		c.Wall = time.Now
 	}
@@ -108,22 +108,22 @@ func Open(ctx context.Context, c Config) (*Program, error) {
 	return start(ctx, c)
 }
 
-// start is Open for whoever goes on with a node's return.
+// start is Open without the check for an unfinished rejoin, so that a rejoin can use it.
 func start(ctx context.Context, c Config) (*Program, error) {
 	const op = "program.Open"
-	c = defaults(c)
+	c = withDefaults(c)
 	if c.Listen == "" {
 		c.Listen = cluster.DefaultListen
 	}
 	if c.Role == "" {
 		c.Role = Desktop
 	}
-	whole, err := filepath.Abs(c.Data)
+	absolute, err := filepath.Abs(c.Data)
 	if err != nil {
 		return nil, fault.Wrap(err, fault.Invalid, op, "The data folder's path cannot be used: "+c.Data+".")
 	}
-	c.Data = whole
-	if err := checkOwned(c.Data); err != nil {
+	c.Data = absolute
+	if err := checkReadable(c.Data); err != nil {
 		return nil, err
 	}
 	if err := os.MkdirAll(filepath.Join(c.Data, "device"), 0o700); err != nil {
@@ -137,15 +137,15 @@ func start(ctx context.Context, c Config) (*Program, error) {
 	c.Log = logfile.Beside(c.Log, c.Data)
 	p := &Program{config: c, folder: c.folder(), changes: broadcast.New()}
 	p.life, p.end = context.WithCancel(context.Background())
-	if err := p.open(ctx); err != nil {
+	if err := p.openFolder(ctx); err != nil {
 		p.end()
 		return nil, err
 	}
 	return p, nil
 }
 
-// checkOwned refuses a data folder that this user may not read: it is somebody else's.
-func checkOwned(folder string) error {
+// checkReadable refuses a data folder that this user may not read, because it belongs to somebody else.
+func checkReadable(folder string) error {
 	for _, part := range []string{"", "device", filepath.Join("device", "membership.json")} {
 		file, err := os.Open(filepath.Join(folder, part))
 		if errors.Is(err, fs.ErrPermission) {
@@ -164,17 +164,18 @@ func checkOwned(folder string) error {
 	return nil
 }
 
-func (p *Program) open(ctx context.Context) error {
+// openFolder finishes what a crash interrupted, unlocks the folder, and opens its site if it has one.
+func (p *Program) openFolder(ctx context.Context) error {
 	if err := recovery.CheckRestoreFinished(p.folder); err != nil {
 		return err
 	}
 	var err error
 	if p.prefs, err = prefs.Open(p.config.settingsFile()); err != nil {
-		// The person can work without settings; what could not be read stays as it is.
+		// The user can work without settings. The unreadable file is left as it is.
 		p.config.Log.Warn("settings are not in force", "error", err)
 	}
-	p.drafts = p.draftsUnder(nil)
-	if err := p.finishWipe(); err != nil {
+	p.drafts = p.newDrafts(nil)
+	if err := p.resumeWipe(); err != nil {
 		return err
 	}
 	membership, err := enrol.LoadMembership(p.folder.Path("device", "membership.json"))
@@ -182,40 +183,42 @@ func (p *Program) open(ctx context.Context) error {
 	p.handler = api.New(api.Config{Modules: APIModules(), Version: p.config.Version, Program: p, Log: p.config.Log})
 	if err == nil {
 		err = p.folder.Unlock(p.config.Keys)
-		if p.config.Ask && canBeAsked(err) {
-			p.shut = fault.CodeOf(err)
+		if p.config.Ask && canUnlockInInterface(err) {
+			p.lockedBy = fault.CodeOf(err)
 			return nil
 		}
 	}
 	if err != nil && !first {
 		return err
 	}
-	p.drafts = p.draftsUnder(p.folder.Key)
+	p.drafts = p.newDrafts(p.folder.Key)
 	if first {
-		if err := p.takeOver(ctx); err != nil {
+		if err := p.upgradeAndLoadDevice(ctx); err != nil {
 			return err
 		}
-		return p.holdFolder()
+		return p.checkWritable()
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return p.goOn(ctx, membership)
+	return p.resumeSite(ctx, membership)
 }
 
-// goOn enters the site of a data folder that is open. The caller holds mu: the first peer may say to stand down, or to wipe, before the site is in its place.
-func (p *Program) goOn(ctx context.Context, membership *enrol.Membership) (err error) {
-	if err := p.takeOver(ctx); err != nil {
+// resumeSite opens the site of an unlocked data folder. The caller holds mu, because the first peer may ask for a stand-down or a wipe
+// before p.site is set.
+func (p *Program) resumeSite(ctx context.Context, membership *enrol.Membership) (err error) {
+	if err := p.upgradeAndLoadDevice(ctx); err != nil {
 		return err
 	}
-	if p.site, err = p.enter(ctx, membership, false); err != nil {
+	if p.site, err = p.openSite(ctx, membership, false); err != nil {
 		return err
 	}
-	p.running.Go(func() { p.keepStanding(p.life) })
+	p.running.Go(func() { p.watchSiteAssignment(p.life) })
 	return nil
 }
 
-// takeOver makes an unlocked data folder this version's, and reads who this device is. A folder that stays locked is not touched.
-func (p *Program) takeOver(ctx context.Context) error {
+// upgradeAndLoadDevice upgrades an unlocked data folder to this version and loads the device's identity. A folder that stays locked is
+// not touched.
+func (p *Program) upgradeAndLoadDevice(ctx context.Context) error {
 	if err := upgrade.Prepare(ctx, p.config.Data, p.config.Version, p.config.Wall()); err != nil {
 		return err
 	}
@@ -232,7 +235,7 @@ func (c *Config) folder() *datafolder.Folder {
 
 // ForRecovery returns the configuration with which package recovery works on the data folder of c.
 func ForRecovery(c Config) recovery.Config {
-	c = defaults(c)
+	c = withDefaults(c)
 	return recovery.Config{
 		Folder: *c.folder(), Listen: c.Listen, SettingsFile: c.settingsFile(), Kinds: itsm.Kinds(),
 		StartNode: func(ctx context.Context, listen string) (recovery.Program, error) {
@@ -247,8 +250,8 @@ func ForRecovery(c Config) recovery.Config {
 	}
 }
 
-// holdFolder checks that the folder can be written before anyone types anything into the first run.
-func (p *Program) holdFolder() error {
+// checkWritable checks that the folder can be written, before the user types anything into the first run.
+func (p *Program) checkWritable() error {
 	probe := p.folder.Path(".probe")
 	err := os.WriteFile(probe, nil, 0o600)
 	if err == nil {
@@ -265,17 +268,17 @@ func (p *Program) holdFolder() error {
 	return nil
 }
 
-// Close ends everything that runs and waits for it.
+// Close stops everything that runs and waits for it.
 func (p *Program) Close() error {
 	p.end()
 	p.running.Wait()
 	p.changes.Close()
-	err := p.leave()
-	p.leaving.Wait()
+	err := p.closeSite()
+	p.closing.Wait()
 	return err
 }
 
-func (p *Program) leave() error {
+func (p *Program) closeSite() error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.site == nil {
@@ -286,10 +289,10 @@ func (p *Program) leave() error {
 	return site.close()
 }
 
-// Handler gives the API.
+// Handler returns the HTTP API.
 func (p *Program) Handler() http.Handler { return p.handler }
 
-// Services gives the services of this device's site, or nil before the first run is done.
+// Services returns the services of this device's site, or nil before the first run is done.
 func (p *Program) Services() *api.Services {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -301,34 +304,34 @@ func (p *Program) Services() *api.Services {
 	return &services
 }
 
-// Prefs gives this device's own settings.
+// Prefs returns this device's own settings.
 func (p *Program) Prefs() *prefs.Prefs { return p.prefs }
 
-// DataFolder gives the whole path of the data folder.
+// DataFolder returns the absolute path of the data folder.
 func (p *Program) DataFolder() string { return p.config.Data }
 
-// Version gives the program's version.
+// Version returns the program's version.
 func (p *Program) Version() string { return p.config.Version }
 
-// Changes tells about changes until ctx ends.
+// Changes returns a channel of change events that is closed when ctx ends.
 func (p *Program) Changes(ctx context.Context) <-chan api.ChangeEvent {
 	return p.changes.Subscribe(ctx)
 }
 
-// Address gives where other devices reach this one; "" before the first run is done.
+// Address returns the address at which other devices reach this one, or "" before the first run is done.
 func (p *Program) Address() string {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.site == nil {
 		return ""
 	}
-	return p.site.sharing.Address()
+	return p.site.cluster.Address()
 }
 
 // Cluster returns this device's connection with its cluster, or nil before the first run is done.
 func (p *Program) Cluster() *cluster.Service {
-	if s := p.entered(); s != nil {
-		return s.sharing
+	if s := p.currentSite(); s != nil {
+		return s.cluster
 	}
 	return nil
 }

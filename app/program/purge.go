@@ -11,7 +11,7 @@ import (
 
 // purgeDerived removes erased content from the list snapshot, the report cache, the drafts, the pre-upgrade copy and the search index.
 func (s *site) purgeDerived(ctx context.Context) error {
-	if err := errors.Join(s.feed.DropSnapshot(), s.tally.Forget()); err != nil {
+	if err := errors.Join(s.feed.DropSnapshot(), s.metricCache.Forget()); err != nil {
 		return fault.Wrap(
 			err,
 			fault.ReadOnly,
@@ -21,10 +21,10 @@ func (s *site) purgeDerived(ctx context.Context) error {
 			)+" yourself; it is made anew.",
 		)
 	}
-	if err := errors.Join(s.dropRemovedDrafts(), upgrade.Drop(s.program.config.Data)); err != nil {
+	if err := errors.Join(s.dropErasedDrafts(), upgrade.Drop(s.program.config.Data)); err != nil {
 		return err
 	}
-	// Files of the index that nobody needs any more go in their own time: the next start makes sure of it.
+	// The index deletes obsolete files in its own time; the next start makes sure that they are gone.
 	if err := s.index.Purge(ctx); err != nil {
 		return fault.Wrap(err, fault.Unavailable, "program.purge", "The search index could not be written anew. It will be at the next start.")
 	}

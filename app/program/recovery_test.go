@@ -131,7 +131,7 @@ func TestARecoveryThatCrashesAtAnyStepIsRunAgain(t *testing.T) {
 	stops := newCrashes(t, folder)
 	config := ForRecovery(quietly(folder))
 	config.AfterStep = stops.at
-	if _, err := recovery.Recover(t.Context(), config, recovery.Recovering{Key: key}); err != nil {
+	if _, err := recovery.Recover(t.Context(), config, recovery.RecoverOptions{Key: key}); err != nil {
 		t.Fatal(err)
 	}
 	if len(stops.folders) != 5 {
@@ -149,7 +149,7 @@ func TestARecoveryThatCrashesAtAnyStepIsRunAgain(t *testing.T) {
 				}
 				shutAt(t, p)
 			}
-			if _, err := recovery.Recover(t.Context(), ForRecovery(quietly(at)), recovery.Recovering{Key: key}); err != nil {
+			if _, err := recovery.Recover(t.Context(), ForRecovery(quietly(at)), recovery.RecoverOptions{Key: key}); err != nil {
 				t.Fatal(err)
 			}
 			goesOn(t, at, agreed, waiting)
@@ -157,7 +157,7 @@ func TestARecoveryThatCrashesAtAnyStepIsRunAgain(t *testing.T) {
 	}
 	cancelled := 0
 	for n := int64(1); ; n++ {
-		_, err := recovery.Recover(newCountdown(t, n), ForRecovery(quietly(before)), recovery.Recovering{Key: key})
+		_, err := recovery.Recover(newCountdown(t, n), ForRecovery(quietly(before)), recovery.RecoverOptions{Key: key})
 		if err == nil {
 			break
 		}
@@ -216,7 +216,7 @@ func TestARestoreThatCrashesAtAnyStepIsRunAgain(t *testing.T) {
 	stops := newCrashes(t, folder)
 	config := ForRecovery(quietly(folder))
 	config.AfterStep = stops.at
-	if _, err := recovery.Restore(t.Context(), config, recovery.Restoring{File: file, Key: key}); err != nil {
+	if _, err := recovery.Restore(t.Context(), config, recovery.RestoreOptions{File: file, Key: key}); err != nil {
 		t.Fatal(err)
 	}
 	goesOn(t, folder, id)
@@ -231,13 +231,13 @@ func TestARestoreThatCrashesAtAnyStepIsRunAgain(t *testing.T) {
 				}
 				t.Errorf("half a restore is opened: %v", err)
 			}
-			if _, err := recovery.Restore(t.Context(), ForRecovery(quietly(at)), recovery.Restoring{File: file, Key: key}); err != nil {
+			if _, err := recovery.Restore(t.Context(), ForRecovery(quietly(at)), recovery.RestoreOptions{File: file, Key: key}); err != nil {
 				t.Fatal(err)
 			}
 			goesOn(t, at, id)
 		})
 	}
-	if _, err := recovery.Restore(t.Context(), ForRecovery(quietly(folder)), recovery.Restoring{File: file, Key: key}); !fault.Is(err, fault.Conflict) {
+	if _, err := recovery.Restore(t.Context(), ForRecovery(quietly(folder)), recovery.RestoreOptions{File: file, Key: key}); !fault.Is(err, fault.Conflict) {
 		t.Errorf("a folder in use is restored over: %v", err)
 	}
 }
@@ -275,7 +275,7 @@ func TestABackupThatIsBrokenOffIsMadeAgain(t *testing.T) {
 		t.Error("the trial restore is left")
 	}
 	folder := filepath.Join(t.TempDir(), "new")
-	if _, err := recovery.Restore(t.Context(), ForRecovery(quietly(folder)), recovery.Restoring{File: file, Key: key, Anyway: true}); err != nil {
+	if _, err := recovery.Restore(t.Context(), ForRecovery(quietly(folder)), recovery.RestoreOptions{File: file, Key: key, Anyway: true}); err != nil {
 		t.Fatal(err)
 	}
 	goesOn(t, folder, id)
@@ -308,7 +308,7 @@ func TestABackupIsNotDisturbedByAnotherOne(t *testing.T) {
 		t.Fatalf("the first says %v, the second %v", err, second)
 	}
 	folder := filepath.Join(t.TempDir(), "new")
-	if _, err := recovery.Restore(t.Context(), ForRecovery(quietly(folder)), recovery.Restoring{File: file, Key: key, Anyway: true}); err != nil {
+	if _, err := recovery.Restore(t.Context(), ForRecovery(quietly(folder)), recovery.RestoreOptions{File: file, Key: key, Anyway: true}); err != nil {
 		t.Fatal(err)
 	}
 	goesOn(t, folder, id)
@@ -424,7 +424,7 @@ func TestARebuiltDatabaseIsNotRecoveredFromUnknowingly(t *testing.T) {
 	folder, key, _, waiting := burnt(t)
 	breakTables(t, folder)
 	for range 2 {
-		done, err := recovery.Recover(t.Context(), ForRecovery(quietly(folder)), recovery.Recovering{Key: key})
+		done, err := recovery.Recover(t.Context(), ForRecovery(quietly(folder)), recovery.RecoverOptions{Key: key})
 		if !fault.Is(err, recovery.DataIncomplete) || !strings.Contains(fault.SentenceOf(err), "damaged") || done.Generation != "" {
 			t.Fatalf("it began %+v: %v", done, err)
 		}
@@ -434,7 +434,7 @@ func TestARebuiltDatabaseIsNotRecoveredFromUnknowingly(t *testing.T) {
 		t.Error("the refused recovery changed something")
 	}
 	shutAt(t, p)
-	if _, err := recovery.Recover(t.Context(), ForRecovery(quietly(folder)), recovery.Recovering{Key: key, Incomplete: true}); fault.Is(err, recovery.DataIncomplete) {
+	if _, err := recovery.Recover(t.Context(), ForRecovery(quietly(folder)), recovery.RecoverOptions{Key: key, Incomplete: true}); fault.Is(err, recovery.DataIncomplete) {
 		t.Errorf("it does not go on although the person said so: %v", err)
 	}
 }

@@ -51,7 +51,7 @@ func leftBehind(t *testing.T) (home string, recovered *Program, only record.ID, 
 	}
 	waitCommitted(t, p)
 	shutAt(t, p)
-	if _, err := recovery.Recover(t.Context(), ForRecovery(quietly(folder)), recovery.Recovering{Key: key}); err != nil {
+	if _, err := recovery.Recover(t.Context(), ForRecovery(quietly(folder)), recovery.RecoverOptions{Key: key}); err != nil {
 		t.Fatal(err)
 	}
 	recovered, err = openWith(t, quietly(folder))
@@ -160,15 +160,15 @@ func TestANodeThatWasLeftBehindJoinsAgain(t *testing.T) {
 	}
 	defer shutAt(t, node)
 	waittest.For(t, "the node to catch up", func() (any, bool) {
-		frontier := node.entered().store.Frontier(record.SiteSpace("LYO"))
+		frontier := node.currentSite().store.Frontier(record.SiteSpace("LYO"))
 		return frontier, frontier == recovered.site.store.Frontier(record.SiteSpace("LYO")) && seen(node, only)
 	})
-	if !node.entered().store.Blobs().Has(file) || node.folder.Device.ID() == before || node.entered().sharing.IsFenced() {
+	if !node.currentSite().store.Blobs().Has(file) || node.folder.Device.ID() == before || node.currentSite().cluster.IsFenced() {
 		t.Errorf(
 			"file there: %v, a new device: %v, fenced: %v",
-			node.entered().store.Blobs().Has(file),
+			node.currentSite().store.Blobs().Has(file),
 			node.folder.Device.ID() != before,
-			node.entered().sharing.IsFenced(),
+			node.currentSite().cluster.IsFenced(),
 		)
 	}
 	waittest.For(t, "the former device to be revoked", func() (any, bool) {
@@ -218,7 +218,7 @@ func TestAnInviteLeadsADeviceToItsOwnCluster(t *testing.T) {
 	home, folder := t.TempDir(), t.TempDir()
 	p := founded(t, home)
 	desktop := joined(t, p, folder)
-	before := []string{desktop.site.sharing.Listener().Addresses()[0], p.site.sharing.Listener().Addresses()[0]}
+	before := []string{desktop.site.cluster.Listener().Addresses()[0], p.site.cluster.Listener().Addresses()[0]}
 	shutAt(t, desktop)
 	shutAt(t, p)
 	for _, address := range before { // neither finds the other where it was

@@ -70,8 +70,8 @@ func TestANodeThatIsShutOutLeavesTheGroup(t *testing.T) {
 			}
 			waittest.For(t, "the remaining node to lead alone and disconnect the other", func() (any, bool) {
 				left := voters(t, stays)
-				return left, len(left) == 1 && left[0] == stays.folder.Device.ID().String() && stays.site.sharing.Node().Leader().Self &&
-					!slices.Contains(stays.site.sharing.Listener().Connected(), id)
+				return left, len(left) == 1 && left[0] == stays.folder.Device.ID().String() && stays.site.cluster.Node().Leader().Self &&
+					!slices.Contains(stays.site.cluster.Listener().Connected(), id)
 			})
 			made, err := stays.site.desk.Create(t.Context(), stays.site.actor(), desk.Creation{Kind: identity.Site, Fields: map[string]record.Value{
 				identity.FieldTitle: record.Text("Bern"), identity.FieldCode: record.Text("BER"),
@@ -94,7 +94,7 @@ func TestNobodyIsShutOutWhereNobodyCanBeTakenOut(t *testing.T) {
 	id := other.folder.Device.ID()
 	shutAt(t, other)
 	waittest.For(t, "the leader to be lost", func() (any, bool) {
-		leader := p.site.sharing.Node().Leader().Leader
+		leader := p.site.cluster.Node().Leader().Leader
 		return leader, leader == record.DeviceID{}
 	})
 	if err := p.Services().Sync.Remove(t.Context(), id.String()); !fault.Is(err, node.NotLeader) {

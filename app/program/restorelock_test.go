@@ -18,14 +18,14 @@ func TestABackupIsRestoredIntoAnEncryptedFolder(t *testing.T) {
 	p, file, key, id := backedUp(t)
 	shutAt(t, p)
 	config := quietly(filepath.Join(t.TempDir(), "new"))
-	if _, err := recovery.Restore(t.Context(), ForRecovery(config), recovery.Restoring{File: file, Key: key, Encrypt: true}); err == nil {
+	if _, err := recovery.Restore(t.Context(), ForRecovery(config), recovery.RestoreOptions{File: file, Key: key, Encrypt: true}); err == nil {
 		t.Fatal("a folder is encrypted with nothing that could open it")
 	}
 	if _, err := os.Stat(config.Data); err == nil {
 		t.Error("the restore that was refused left something behind")
 	}
 	config.Keys = datafolder.Keys{Passphrase: passphrase}
-	done, err := recovery.Restore(t.Context(), ForRecovery(config), recovery.Restoring{File: file, Key: key, Encrypt: true})
+	done, err := recovery.Restore(t.Context(), ForRecovery(config), recovery.RestoreOptions{File: file, Key: key, Encrypt: true})
 	if err != nil || done.Recovery == "" {
 		t.Fatalf("%+v, %v", done, err)
 	}

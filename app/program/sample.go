@@ -9,11 +9,11 @@ import (
 	"holdfast/backend/itsm/sample"
 )
 
-// pastAhead is how many batches of the sample's past may wait to be agreed.
-const pastAhead = 2
+// maxUncommittedSampleBatches limits the batches of sample history that wait to be committed.
+const maxUncommittedSampleBatches = 2
 
-// addPast fills a new site with the sample organisation and its three years.
-func (s *site) addPast(ctx context.Context, f api.FirstSite) error {
+// addSampleHistory fills a new site with the sample organisation and three years of its history.
+func (s *site) addSampleHistory(ctx context.Context, f api.FirstSite) error {
 	var waiting [][]record.EditID
 	await := func(left int) error {
 		for ; len(waiting) > left; waiting = waiting[1:] {
@@ -32,10 +32,10 @@ func (s *site) addPast(ctx context.Context, f api.FirstSite) error {
 			return err
 		}
 		waiting = append(waiting, edits)
-		if drafts[0].Space == record.Organisation { // the sites' records are decided by what this one says
+		if drafts[0].Space == record.Organisation { // edits of the sites are decided against the organisation's records
 			return await(0)
 		}
-		return await(pastAhead)
+		return await(maxUncommittedSampleBatches)
 	})
 	if err == nil {
 		err = await(0)
@@ -43,5 +43,5 @@ func (s *site) addPast(ctx context.Context, f api.FirstSite) error {
 	if err != nil {
 		return err
 	}
-	return s.store.Prove(ctx) // or the first start would, while somebody waits for it
+	return s.store.Prove(ctx) // otherwise the next start would verify it while the user waits
 }

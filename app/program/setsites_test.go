@@ -43,22 +43,22 @@ func TestADesktopMovesToAnotherSiteWhileItRuns(t *testing.T) {
 		t.Fatal(err)
 	}
 	waittest.For(t, "the desktop to work for BER only", func() (any, bool) {
-		sites := other.entered().replica.Trust.Identity().Sites
+		sites := other.currentSite().replica.Trust.Identity().Sites
 		return sites, slices.Equal(sites, []string{"BER"}) && other.Services() != nil && other.Services().Actor.Site == "BER" &&
 			!seen(other, waiting)
 	})
-	if state, err := p.entered().store.Committed(waiting); err != nil || state == nil || state.Space != record.SiteSpace("LYO") {
+	if state, err := p.currentSite().store.Committed(waiting); err != nil || state == nil || state.Space != record.SiteSpace("LYO") {
 		t.Fatalf("what waited was not handed over: %v, %v", state, err)
 	}
 	made := reportAt(t, other)
 	waittest.For(t, "the ticket to be committed in Berlin", func() (any, bool) {
-		state, err := p.entered().store.Committed(made)
+		state, err := p.currentSite().store.Committed(made)
 		return state, err == nil && state != nil && state.Space == berlin
 	})
 
 	set(api.SitesWish{Site: "BER", Sites: []string{"HAM"}})
 	waittest.For(t, "the sites BER and HAM", func() (any, bool) {
-		sites := other.entered().replica.Trust.Identity().Sites
+		sites := other.currentSite().replica.Trust.Identity().Sites
 		return sites, slices.Equal(sites, []string{"BER", "HAM"})
 	})
 	devices, err := p.Services().Sync.Devices(t.Context())
@@ -74,14 +74,14 @@ func TestADesktopMovesToAnotherSiteWhileItRuns(t *testing.T) {
 	set(api.SitesWish{Site: "LYO", Sites: []string{"BER"}}) // home again: what was written there is seen again
 	waittest.True(t, "the desktop to be back in LYO with all its tickets", func() bool {
 		services := other.Services()
-		return services != nil && services.Actor.Site == "LYO" && seen(other, waiting) && seen(other, made) && other.entered().store.PendingCount() == 0
+		return services != nil && services.Actor.Site == "LYO" && seen(other, waiting) && seen(other, made) && other.currentSite().store.PendingCount() == 0
 	})
 }
 
 // reportAt makes a ticket where the device is at home now.
 func reportAt(t *testing.T, p *Program) record.ID {
 	t.Helper()
-	s := p.entered()
+	s := p.currentSite()
 	state, err := s.desk.Create(t.Context(), s.actor(), desk.Creation{Kind: ticket.Incident, Fields: map[string]record.Value{
 		"title": record.Text(secret), "caller": record.Ref(s.actor().Person), "channel": record.Text("phone"),
 	}})
@@ -158,8 +158,8 @@ func TestTheGroupIsToldWhereANodeIsReached(t *testing.T) {
 	}
 	ticket, _ := writeThere(t, p) // two of two have to agree, so the leader reaches it there
 	waittest.For(t, "the ticket and the new address to be committed", func() (any, bool) {
-		state, err := other.entered().store.Committed(ticket)
-		device, lookErr := other.entered().store.Committed(identity.DeviceRecord(other.folder.Device.ID()))
+		state, err := other.currentSite().store.Committed(ticket)
+		device, lookErr := other.currentSite().store.Committed(identity.DeviceRecord(other.folder.Device.ID()))
 		return device, err == nil && lookErr == nil && state != nil && device.Shown(identity.FieldAddress).AsText() == moved
 	})
 }

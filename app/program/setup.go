@@ -20,16 +20,16 @@ import (
 	"holdfast/sync/enrol"
 )
 
-// Found starts a new site with this device as its first, and its person, if it names one, as its administrator. It gives the recovery code of a folder that is
-// to be encrypted. Where the site's secrets are to be kept until they are written down, its recovery key is made, too.
+// Found sets up a new site with this device as its first, and the named person, if any, as its administrator. It returns the recovery
+// code if the folder is encrypted. With f.Keep it also creates the recovery key, and keeps both secrets until they are written down.
 func (p *Program) Found(ctx context.Context, f api.FirstSite) (recovery string, err error) {
 	const op = "program.Found"
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if err := p.mayBegin(op); err != nil {
+	if err := p.checkNoSite(op); err != nil {
 		return "", err
 	}
-	founding, err := p.foundingOf(f)
+	founding, err := p.newFounding(f)
 	if err != nil {
 		return "", err
 	}
@@ -47,33 +47,34 @@ func (p *Program) Found(ctx context.Context, f api.FirstSite) (recovery string, 
 	if err := enrol.SaveAuthority(p.folder.Path("device", "authority"), p.folder.Device, authority); err != nil {
 		return "", err
 	}
-	if err := p.settle(ctx, membership, true, toWriteDown(f.Keep, recovery)); err != nil {
+	if err := p.openNewSite(ctx, membership, true, secretsToWriteDown(f.Keep, recovery)); err != nil {
 		return "", err
 	}
-	// From here on the device belongs to the site, which nobody could use without its first records: they are written also when whoever asked is gone.
-	beginning, cancel := context.WithTimeout(context.WithoutCancel(ctx), beginTime)
+	// The device now belongs to the site, which is unusable without its first records. They are written even if the caller has gone
+	// away.
+	beginning, cancel := context.WithTimeout(context.WithoutCancel(ctx), foundingTimeout)
 	defer cancel()
-	if err := p.begin(beginning, founding, f); err != nil {
+	if err := p.writeFirstRecords(beginning, founding, f); err != nil {
 		return recovery, err
 	}
 	if f.Keep {
-		if _, err := (cluster.Admin{Service: p.site.sharing}).RecoveryKey(beginning, true); err != nil {
+		if _, err := (cluster.Admin{Service: p.site.cluster}).RecoveryKey(beginning, true); err != nil {
 			p.config.Log.Warn("the new site has no recovery key yet; the Sync screen asks for one", "error", err)
 		}
 	}
 	if f.Tickets > 0 {
-		err = p.site.addPast(ctx, f)
+		err = p.site.addSampleHistory(ctx, f)
 	}
 	return recovery, err
 }
 
-// beginTime bounds how long a new site's first records may take to be agreed.
-const beginTime = 30 * time.Second
+// foundingTimeout limits how long a new site's first records may take to be committed.
+const foundingTimeout = 30 * time.Second
 
-// mayBegin refuses a second site on one data folder, also where the first could not be entered. The caller holds mu.
-func (p *Program) mayBegin(op string) error {
+// checkNoSite refuses a second site in one data folder, even if the first could not be opened. The caller holds mu.
+func (p *Program) checkNoSite(op string) error {
 	if p.site != nil {
-		return errSetUp(op)
+		return errSiteExists(op)
 	}
 	_, err := enrol.LoadMembership(p.folder.Path("device", "membership.json"))
 	if fault.Is(err, fault.NotFound) {
@@ -89,8 +90,8 @@ func (p *Program) mayBegin(op string) error {
 	return err
 }
 
-// foundingOf completes and checks what a person said of the new site.
-func (p *Program) foundingOf(f api.FirstSite) (desk.Founding, error) {
+// newFounding completes and validates what the user entered for the new site.
+func (p *Program) newFounding(f api.FirstSite) (desk.Founding, error) {
 	named, err := cluster.ParseDeviceName(f.Device)
 	if err != nil {
 		return desk.Founding{}, err
@@ -114,18 +115,18 @@ func (p *Program) foundingOf(f api.FirstSite) (desk.Founding, error) {
 	return founding, founding.Check()
 }
 
-// settle enters the site first and remembers the membership then, so that a device that could not enter asks again. What is to be written down is kept before:
-// a folder that goes on has its recovery code.
-func (p *Program) settle(ctx context.Context, membership *enrol.Membership, founding bool, unwritten drafts.Secrets) error {
-	entered, err := p.enter(ctx, membership, founding)
+// openNewSite opens the site and only then saves the membership, so that a device that fails to open it returns to the first run. The
+// secrets to write down are saved before the membership, so a folder that has a site has its recovery code.
+func (p *Program) openNewSite(ctx context.Context, membership *enrol.Membership, founding bool, unwritten drafts.Secrets) error {
+	entered, err := p.openSite(ctx, membership, founding)
 	if err != nil {
 		return err
 	}
-	if err = p.forgetWipe(); err == nil {
+	if err = p.removeWipeMark(); err == nil {
 		err = p.drafts.Reopen(p.folder.Key)
 	}
 	if err == nil {
-		err = p.drafts.Written() // of a first run that did not end
+		err = p.drafts.Written() // discards the secrets of an unfinished first run
 	}
 	if err == nil && !unwritten.None() {
 		err = p.drafts.KeepUnwritten(unwritten, p.config.Wall())
@@ -137,17 +138,17 @@ func (p *Program) settle(ctx context.Context, membership *enrol.Membership, foun
 		_, err = enrol.LoadOrCreateDevice(p.folder.Path("device", "key"), p.folder.Key, p.config.Random)
 	}
 	if err != nil {
-		return errors.Join(err, entered.close()) // nobody is to work where the next start would not go on
+		return errors.Join(err, entered.close()) // nobody must work in a site that the next start would not open
 	}
 	p.site = entered
-	p.running.Go(func() { p.keepStanding(p.life) })
+	p.running.Go(func() { p.watchSiteAssignment(p.life) })
 	return nil
 }
 
-// begin writes the first edits of a site and waits until they are agreed.
-func (p *Program) begin(ctx context.Context, founding desk.Founding, f api.FirstSite) error {
+// writeFirstRecords writes a new site's first records, configuration and starter pack, and waits until they are committed.
+func (p *Program) writeFirstRecords(ctx context.Context, founding desk.Founding, f api.FirstSite) error {
 	s := p.site
-	founding.Address = s.sharing.Address()
+	founding.Address = s.cluster.Address()
 	first, err := s.desk.Cluster().Found(ctx, founding)
 	if err != nil {
 		return err
@@ -158,7 +159,7 @@ func (p *Program) begin(ctx context.Context, founding desk.Founding, f api.First
 	if err := s.config.PublishStarter(ctx, f, s.zone()); err != nil {
 		return err
 	}
-	if f.Tickets > 0 || !f.Starter && !f.Sample { // the sample organisation runs the services of the starter pack; its past brings both
+	if f.Tickets > 0 || !f.Starter && !f.Sample { // the sample history includes the starter pack and the sample organisation
 		return nil
 	}
 	edits, err := sample.AddStarterPack(ctx, s.desk, s.actor(), f.Language, f.Sample, s.program.config.Wall().In(s.zone()))
@@ -173,24 +174,24 @@ func (p *Program) begin(ctx context.Context, founding desk.Founding, f api.First
 	return nil
 }
 
-// Join enrols this device with an invite and enters the site. It gives the recovery code of a folder that is to be encrypted. A device that belongs to the
-// invite's cluster already only looks for it at the invite's addresses, and the invite stays unused: so it finds a cluster that moved, or was begun anew
-// elsewhere.
+// Join enrols this device with an invite and opens the site. It returns the recovery code if the folder is encrypted. A device that
+// already belongs to the invite's cluster only reconnects at the invite's addresses and leaves the invite unused; that is how it finds
+// a cluster that has moved or was recovered elsewhere.
 func (p *Program) Join(ctx context.Context, j api.Joining) (recovery string, err error) {
 	const op = "program.Join"
 	invite, err := enrol.ParseInvite(j.Invite)
 	if err != nil {
 		return "", err
 	}
-	if s := p.entered(); s != nil && s.replica.Trust.Membership().Cluster == invite.Cluster {
-		return "", s.sharing.Reconnect(ctx, invite.Addresses)
+	if s := p.currentSite(); s != nil && s.replica.Trust.Membership().Cluster == invite.Cluster {
+		return "", s.cluster.Reconnect(ctx, invite.Addresses)
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if err := p.mayBegin(op); err != nil {
+	if err := p.checkNoSite(op); err != nil {
 		return "", err
 	}
-	// Before the invite is used: what stands against a name or encryption must not cost one.
+	// These come first, so that a bad name or failed encryption does not use up the invite.
 	named, err := cluster.ParseDeviceName(j.Device)
 	if err != nil {
 		return "", err
@@ -198,11 +199,11 @@ func (p *Program) Join(ctx context.Context, j api.Joining) (recovery string, err
 	if recovery, err = p.folder.Encrypt(j.Encrypt, j.Passphrase); err != nil {
 		return "", err
 	}
-	addresses, err := p.reserve()
+	addresses, err := p.reservePort()
 	if err != nil {
 		return "", err
 	}
-	defer p.release()
+	defer p.releasePort()
 	joined, err := enrol.Applicant{
 		Device: p.folder.Device, Name: cmp.Or(named, cluster.DefaultDeviceName()), PersonName: strings.TrimSpace(j.Person), AskAlike: j.AskAlike, Addresses: addresses,
 		Hosts: []string{"localhost", "127.0.0.1"}, Wall: p.config.Wall, Random: p.config.Random,
@@ -215,15 +216,15 @@ func (p *Program) Join(ctx context.Context, j api.Joining) (recovery string, err
 			return "", err
 		}
 	}
-	if err := p.settle(ctx, joined.Membership, false, toWriteDown(j.Keep, recovery)); err != nil {
+	if err := p.openNewSite(ctx, joined.Membership, false, secretsToWriteDown(j.Keep, recovery)); err != nil {
 		return "", err
 	}
 	return recovery, p.site.replica.AwaitFirstSync(ctx)
 }
 
-// reserve opens the port that this device will listen on, so that the cluster learns of it while the device joins, and nobody else takes it meanwhile. Who
-// joins once more after a failure gets the same one: the cluster may know of it already.
-func (p *Program) reserve() ([]string, error) {
+// reservePort opens the port that this device will listen on and returns its addresses, so that they can be announced while joining and
+// nobody else takes the port. A retry gets the same port, which the cluster may know already.
+func (p *Program) reservePort() ([]string, error) {
 	socket, err := net.Listen("tcp", p.config.Listen)
 	if err != nil {
 		return nil, fault.Wrap(
@@ -244,8 +245,8 @@ func (p *Program) takeReserved() net.Listener {
 	return reserved
 }
 
-// release closes the reserved port unless it is in use by now.
-func (p *Program) release() {
+// releasePort closes the reserved port unless it was taken over.
+func (p *Program) releasePort() {
 	if p.reserved != nil {
 		_ = p.reserved.Close() // nobody was connected yet
 		p.reserved = nil

@@ -25,7 +25,7 @@ func TestASiteThatCannotBeEnteredAgainIsNotReplaced(t *testing.T) {
 	}
 	over, cancel := context.WithCancel(t.Context())
 	cancel()
-	if err := p.reenter(over); err == nil || p.Services() != nil {
+	if err := p.reopenSite(over); err == nil || p.Services() != nil {
 		t.Fatalf("it was entered again: %v", err)
 	}
 	if _, err := p.Found(t.Context(), api.FirstSite{Name: "Bern office", Code: "BER", Person: "Ben"}); !fault.Is(err, fault.Conflict) {
@@ -46,7 +46,7 @@ func TestASiteThatIsHalfBegunIsBegunAnew(t *testing.T) {
 	folder := t.TempDir()
 	p := openAt(t, folder)
 	defer shutAt(t, p)
-	inTheWay := filepath.Join(folder, wipedFile)
+	inTheWay := filepath.Join(folder, wipeMarkFile)
 	if err := os.MkdirAll(filepath.Join(inTheWay, "which cannot be removed"), 0o700); err != nil {
 		t.Fatal(err)
 	}
@@ -94,16 +94,16 @@ func TestAFounderWhoDoesNotWaitForTheAnswerHasASite(t *testing.T) {
 func TestWhoJoinsOnceMoreIsAtTheSameAddress(t *testing.T) {
 	p := openAt(t, t.TempDir())
 	defer shutAt(t, p)
-	first, err := p.reserve()
+	first, err := p.reservePort()
 	if err != nil {
 		t.Fatal(err)
 	}
-	p.release()
-	again, err := p.reserve()
+	p.releasePort()
+	again, err := p.reservePort()
 	if err != nil {
 		t.Fatal(err)
 	}
-	p.release()
+	p.releasePort()
 	if len(first) == 0 || !slices.Equal(first, again) {
 		t.Errorf("it was at %v, then at %v", first, again)
 	}

@@ -40,32 +40,33 @@ type site struct {
 	kinds    record.Catalogue
 	lists    projection.Modules
 
-	replica   *cluster.Replica
-	store     *store.Store
-	config    *configsync.Service
-	names     *configsync.NameHistory
-	desk      *desk.Desk
-	tables    *query.Tables
-	index     *search.Index
-	feed      *projection.Feed
-	tally     *metriccache.Tally
-	pending   *scheduler.Queue
-	overdue   scheduler.CheckCache
-	jobEnv    *scheduler.Env
-	scheduler *scheduler.Scheduler
-	files     *filecache.Files
-	sharing   *cluster.Service
-	imports   *imports.Imports
-	bundles   *bundles.Bundles
-	connector *connector.Connector
-	services  *api.Services
+	replica     *cluster.Replica
+	store       *store.Store
+	config      *configsync.Service
+	names       *configsync.NameHistory
+	desk        *desk.Desk
+	tables      *query.Tables
+	index       *search.Index
+	feed        *projection.Feed
+	metricCache *metriccache.Tally
+	pending     *scheduler.Queue
+	overdue     scheduler.CheckCache
+	jobEnv      *scheduler.Env
+	scheduler   *scheduler.Scheduler
+	files       *filecache.Files
+	cluster     *cluster.Service
+	imports     *imports.Imports
+	bundles     *bundles.Bundles
+	connector   *connector.Connector
+	services    *api.Services
 
-	ended   []api.Check // how the program ended the last time, where that is worth telling
-	closers []func() error
+	crashWarnings []api.Check // warnings about a crash of the previous run
+	closers       []func() error
 }
 
-// enter starts the services of the site that the membership names; founding says that this device founds it now. Nothing is left running when it fails.
-func (p *Program) enter(ctx context.Context, membership *enrol.Membership, founding bool) (*site, error) {
+// openSite starts the services of the site that the membership names. founding says that this device founds it now. If it fails,
+// nothing is left running.
+func (p *Program) openSite(ctx context.Context, membership *enrol.Membership, founding bool) (*site, error) {
 	s := &site{program: p, kinds: itsm.Kinds(), founding: founding}
 	err := s.start(ctx, membership)
 	if err != nil {
@@ -74,7 +75,7 @@ func (p *Program) enter(ctx context.Context, membership *enrol.Membership, found
 	return s, nil
 }
 
-// start brings up the parts, each on top of those before it.
+// start starts the parts in order, each on top of the earlier ones.
 func (s *site) start(ctx context.Context, membership *enrol.Membership) error {
 	var err error
 	s.replica, err = cluster.OpenReplica(ctx, cluster.ReplicaConfig{
@@ -84,32 +85,33 @@ func (s *site) start(ctx context.Context, membership *enrol.Membership) error {
 		return err
 	}
 	s.store = s.replica.Store
-	s.onClose(s.endInOrder)
+	s.onClose(s.stopCrashReporting)
 	s.onClose(s.store.Close)
 	steps := []func(context.Context) error{
-		s.replica.SetDamagedLogAside, s.startEnding, s.replica.OpenBook, s.leaveOthers, s.startDesk,
-		s.startReading, s.prepareJobs, s.startFiles, s.startSharing, s.replica.NoteRepairedFiles, s.startImports, s.startBundles,
+		s.replica.SetDamagedLogAside, s.startCrashReporting, s.replica.OpenBook, s.dropForeignSpaces, s.startDesk,
+		s.startProjection, s.prepareJobs, s.startFiles, s.startCluster, s.replica.NoteRepairedFiles, s.startImports, s.startBundles,
 	}
 	for _, step := range steps {
 		if err := step(ctx); err != nil {
 			return err
 		}
 	}
-	s.services = s.offer()
+	s.services = s.newServices()
 	if err := s.startConnector(); err != nil {
 		return err
 	}
-	s.startRounds()
+	s.startLocalJobs()
 	return nil
 }
 
-// startRounds begins what goes by the clock and needs all other parts: the emergency pack, and on a node checks and connections.
-func (s *site) startRounds() {
+// startLocalJobs starts the background work that needs all other parts: the jobs that do not depend on leadership and, on a node, the
+// connector.
+func (s *site) startLocalJobs() {
 	life, end := context.WithCancel(context.Background())
 	var running sync.WaitGroup
 	scheduler.SetState(s.jobEnv, s.services)
 	s.scheduler.StartLocalJobs(life, &running)
-	if s.sharing.Node() != nil {
+	if s.cluster.Node() != nil {
 		running.Go(func() { s.connector.Run(life) })
 	}
 	s.onClose(func() error {
@@ -121,7 +123,7 @@ func (s *site) startRounds() {
 
 func (s *site) onClose(end func() error) { s.closers = append(s.closers, end) }
 
-// close ends the parts in the opposite order.
+// close stops the parts in reverse order.
 func (s *site) close() error {
 	var errs []error
 	for len(s.closers) > 0 {
@@ -137,12 +139,12 @@ func (s *site) startDesk(ctx context.Context) error {
 	if s.config, err = configsync.Open(ctx, s.configsyncConfig()); err != nil {
 		return err
 	}
-	kept, err := s.replica.DeskStore()
+	saved, err := s.replica.DeskStore()
 	if err != nil {
 		return err
 	}
 	s.names = s.config.NameHistory()
-	s.desk, err = s.newDesk(kept, s.config.Rulebook)
+	s.desk, err = s.newDesk(saved, s.config.Rulebook)
 	s.replica.Desk = s.desk
 	return err
 }
@@ -169,14 +171,14 @@ func (s *site) configsyncConfig() configsync.Config {
 	}
 }
 
-// newDesk makes a desk that works by the rulebook that it is given at each moment.
-func (s *site) newDesk(kept desk.Store, rulebook func() *desk.Rulebook) (*desk.Desk, error) {
+// newDesk returns a desk that asks rulebook for the current rules each time.
+func (s *site) newDesk(saved desk.Store, rulebook func() *desk.Rulebook) (*desk.Desk, error) {
 	return desk.New(desk.Config{
-		Store: kept, Kinds: s.kinds, Rulebook: rulebook, NewID: uuid.NewV7, System: s.replica.Refounder, Log: s.program.config.Log,
+		Store: saved, Kinds: s.kinds, Rulebook: rulebook, NewID: uuid.NewV7, System: s.replica.IsLatestFounder, Log: s.program.config.Log,
 		Pointing: func(id record.ID) []record.ID { return s.tables.Pointing(id) },
 		Having: func(kind string, wanted map[string][]string) []record.ID {
 			if s.tables == nil || s.tables.For(kind) == nil {
-				return nil // nothing is asked of people before the lists are there
+				return nil // the lists are not built yet
 			}
 			return s.tables.For(kind).Having(wanted)
 		},
@@ -186,9 +188,9 @@ func (s *site) newDesk(kept desk.Store, rulebook func() *desk.Rulebook) (*desk.D
 	})
 }
 
-// startReading fills tables and index and keeps them current.
-func (s *site) startReading(ctx context.Context) error {
-	s.tally = s.newTally()
+// startProjection fills the lists and the search index, and keeps them current.
+func (s *site) startProjection(ctx context.Context) error {
+	s.metricCache = s.newMetricCache()
 	s.pending = scheduler.NewQueue(s.desk, s.program.config.Wall())
 	for _, module := range itsm.Areas() {
 		s.lists = append(s.lists, module.Lists)
@@ -222,7 +224,7 @@ func (s *site) prepareJobs(context.Context) error {
 		Desk: s.desk, Store: s.store, Tables: s.tables, Rulebook: s.config.Rulebook, Now: p.config.Wall, Log: p.config.Log,
 		Device: p.folder.Device.ID(), Paced: scheduler.NewPacedStore(s.store), CatchUp: s.feed.CatchUp, Overdue: &s.overdue,
 		Site:           func() string { return s.actor().Site },
-		ConnectedNodes: func() []record.DeviceID { return s.sharing.ConnectedNodes() },
+		ConnectedNodes: func() []record.DeviceID { return s.cluster.ConnectedNodes() },
 	}
 	jobs := []scheduler.Job{scheduler.TimedTransitions()}
 	for _, module := range itsm.Areas() {
@@ -237,7 +239,7 @@ func (s *site) prepareJobs(context.Context) error {
 
 func (s *site) provisional(state *record.State) string { return desk.Provisional(s.kinds, state) }
 
-// startFiles looks after the attached files. Whoever is enrolled as a node keeps all, so that others may let go of theirs.
+// startFiles starts the attachment cache. A node keeps all attachments, so that other devices may drop theirs.
 func (s *site) startFiles(context.Context) error {
 	s.files = filecache.New(filecache.Config{
 		Store: s.store, Blobs: s.store.Blobs(), Prefs: s.program.prefs, KeepsAll: s.replica.Trust.Identity().Role == Node,
@@ -247,28 +249,28 @@ func (s *site) startFiles(context.Context) error {
 	return nil
 }
 
-// startSharing connects this device with its cluster.
-func (s *site) startSharing(ctx context.Context) error {
+// startCluster connects this device with its cluster.
+func (s *site) startCluster(ctx context.Context) error {
 	p := s.program
 	var err error
-	s.sharing, err = cluster.Start(ctx, cluster.Config{
+	s.cluster, err = cluster.Start(ctx, cluster.Config{
 		Replica: s.replica, Founding: s.founding, Version: p.config.Version,
 		Listen: p.config.Listen, Advertise: p.config.Advertise, TakeReserved: p.takeReserved,
-		Prefs: p.prefs, Drafts: p.drafts, Files: s.files, Changes: p.changes, Configuration: s.config, Zone: s.zone, CrashChecks: s.ended,
+		Prefs: p.prefs, Drafts: p.drafts, Files: s.files, Changes: p.changes, Configuration: s.config, Zone: s.zone, CrashChecks: s.crashWarnings,
 		SyncFirst:    func(space record.Space) []record.ID { return s.lists.SyncFirst(s.tables, space) },
 		PurgeDerived: s.purgeDerived,
 		StartLeaderJobs: func(life context.Context, raft *node.Node, running *sync.WaitGroup) {
 			s.scheduler.StartLeaderJobs(life, raft, running)
 		},
-		Restart:   func() { p.leaving.Go(p.heal) },
-		StandDown: func() { p.leaving.Go(p.standDown) },
-		Wipe:      func() { p.leaving.Go(p.wipe) },
+		Restart:   func() { p.closing.Go(p.restartSite) },
+		StandDown: func() { p.closing.Go(p.standDown) },
+		Wipe:      func() { p.closing.Go(p.wipe) },
 	})
 	if err != nil {
 		return err
 	}
-	s.onClose(s.sharing.Close)
-	s.files.Share(s.sharing.Syncer())
+	s.onClose(s.cluster.Close)
+	s.files.Share(s.cluster.Syncer())
 	return nil
 }
 
@@ -290,7 +292,7 @@ func (s *site) startImports(context.Context) error {
 			return s.desk.Refusal(s.program.folder.Device.ID(), draft, clock.At(s.program.config.Wall()))
 		},
 		Zone:       s.zone,
-		LogMapping: s.config.LogMapping, Initial: s.desk.Initial, Asked: s.desk.Asked, Phase: s.desk.Phase, Kept: s.keptMappings(), Choices: s.choices, Wall: s.program.config.Wall, Log: s.program.config.Log,
+		LogMapping: s.config.LogMapping, Initial: s.desk.Initial, Asked: s.desk.Asked, Phase: s.desk.Phase, Kept: s.savedMappingsFile(), Choices: s.choices, Wall: s.program.config.Wall, Log: s.program.config.Log,
 	})
 	if err != nil {
 		return err
@@ -299,15 +301,16 @@ func (s *site) startImports(context.Context) error {
 	return nil
 }
 
-// keptMappings gives the file with the mappings of earlier imports. An encrypted folder has none: they hold words of people's tables.
-func (s *site) keptMappings() string {
+// savedMappingsFile returns the file with the mappings of earlier imports. It returns "" for an encrypted folder, because mappings
+// contain text from the imported tables.
+func (s *site) savedMappingsFile() string {
 	if s.program.folder.Key != nil {
 		return ""
 	}
 	return s.program.folder.Path("import-mappings.json")
 }
 
-// choices are those of the configuration in force, and the states of the life cycle that holds, built-in or not.
+// choices returns the values that a field can take: the configured choices or, for a status field, the states of the workflow in force.
 func (s *site) choices(kind, field string) []api.Choice {
 	definition, known := s.desk.Kinds().Kind(kind)
 	machine, staged := s.desk.Machine(kind)
@@ -324,17 +327,18 @@ func (s *site) choices(kind, field string) []api.Choice {
 	return states
 }
 
-func (s *site) offer() *api.Services {
+// newServices collects the site's parts for the API.
+func (s *site) newServices() *api.Services {
 	return &api.Services{
 		Desk: s.desk, Kinds: s.desk.Kinds(), Store: s.store, Tables: s.tables, Search: s.index, Config: s.config,
-		Sync: cluster.Admin{Service: s.sharing}, Exchange: s.imports, Audit: s.replica, Bundles: s.bundles,
-		Files: s.files, Company: s.sharing.Presence(), Pack: s.packKeeper(), Tally: s.tally,
+		Sync: cluster.Admin{Service: s.cluster}, Exchange: s.imports, Audit: s.replica, Bundles: s.bundles,
+		Files: s.files, Company: s.cluster.Presence(), Pack: s.newPackKeeper(), Tally: s.metricCache,
 		Actor: s.actor(), Device: s.program.folder.Device.ID(), Provisional: s.provisional, Now: s.program.config.Wall, Markdown: markdown.NewForRecords(),
 		ComputerZone: s.program.ComputerZone(), Extensions: api.NewExtensions(APIModules()),
 	}
 }
 
-// errSetUp refuses a second site on one data folder.
-func errSetUp(op string) error {
+// errSiteExists is the error for a second site in one data folder.
+func errSiteExists(op string) error {
 	return fault.New(fault.Conflict, op, "This device belongs to a site already. Use another data folder for another site.")
 }

@@ -23,7 +23,7 @@ const (
 // writeThere saves a ticket in Berlin's space with a file, and gives both.
 func writeThere(t *testing.T, p *Program) (record.ID, record.Hash) {
 	t.Helper()
-	s := p.entered()
+	s := p.currentSite()
 	file, _, err := s.store.Blobs().Put(t.Context(), strings.NewReader("A file about "+marker))
 	if err != nil {
 		t.Fatal(err)
@@ -54,13 +54,13 @@ func sitesAre(t *testing.T, p, other *Program, op record.Op, code string) {
 }
 
 func seen(p *Program, id record.ID) bool {
-	state, err := p.entered().store.View(id)
+	state, err := p.currentSite().store.View(id)
 	return err == nil && state != nil
 }
 
 func finds(t *testing.T, p *Program, text string) bool {
 	t.Helper()
-	hits, err := p.entered().index.Search(t.Context(), search.Request{Text: text, Limit: 5})
+	hits, err := p.currentSite().index.Search(t.Context(), search.Request{Text: text, Limit: 5})
 	return err == nil && len(hits) > 0
 }
 
@@ -74,14 +74,14 @@ func TestADeviceReceivesOnlyItsSites(t *testing.T) {
 	ticket, file := writeThere(t, p)
 	agreed := func(at *Program, id record.ID) func() bool {
 		return func() bool {
-			state, err := at.entered().store.Committed(id)
+			state, err := at.currentSite().store.Committed(id)
 			return err == nil && state != nil
 		}
 	}
 	waittest.True(t, "the ticket to be committed", agreed(p, ticket))
 	sitesAre(t, p, other, record.OpAdd, "HAM") // a change that other hears of: what came before it had its time too
 	waittest.Equal(t, "the number of the desktop's sites", 2, func() int {
-		return len(other.entered().replica.Trust.Identity().Sites)
+		return len(other.currentSite().replica.Trust.Identity().Sites)
 	})
 	if seen(other, ticket) || len(diskfiletest.Holding(t, folder, marker)) > 0 {
 		t.Fatal("a device holds what belongs to a site that is not its own")
@@ -89,7 +89,7 @@ func TestADeviceReceivesOnlyItsSites(t *testing.T) {
 
 	sitesAre(t, p, other, record.OpAdd, "BER")
 	waittest.True(t, "the ticket, its search entry and its file to arrive", func() bool {
-		return agreed(other, ticket)() && finds(t, other, marker) && other.entered().store.Blobs().Has(file)
+		return agreed(other, ticket)() && finds(t, other, marker) && other.currentSite().store.Blobs().Has(file)
 	})
 
 	if err := other.Services().Sync.Pause(); err != nil {
@@ -102,13 +102,13 @@ func TestADeviceReceivesOnlyItsSites(t *testing.T) {
 	}
 	waittest.True(t, "the desktop's own ticket to be committed", agreed(p, own)) // handed over before it was left
 	waittest.For(t, "the desktop to drop the site and its ticket", func() (any, bool) {
-		sites := other.entered().replica.Trust.Identity().Sites
+		sites := other.currentSite().replica.Trust.Identity().Sites
 		return sites, len(sites) == 2 && !seen(other, own)
 	})
-	if seen(other, ticket) || finds(t, other, marker) || other.entered().store.Blobs().Has(file) {
+	if seen(other, ticket) || finds(t, other, marker) || other.currentSite().store.Blobs().Has(file) {
 		t.Error("a site that was left is still seen")
 	}
-	if _, listed := other.entered().tables.Row(own); listed {
+	if _, listed := other.currentSite().tables.Row(own); listed {
 		t.Error("a ticket of a site that was left is still listed")
 	}
 	if err := other.Close(); err != nil {
@@ -118,7 +118,7 @@ func TestADeviceReceivesOnlyItsSites(t *testing.T) {
 		t.Errorf("what was left is still in %v", found)
 	}
 	other = openAt(t, folder)
-	if seen(other, ticket) || other.entered().store.PendingCount() > 0 {
+	if seen(other, ticket) || other.currentSite().store.PendingCount() > 0 {
 		t.Error("after a restart something is back")
 	}
 }
@@ -132,11 +132,11 @@ func TestADeviceIsForASiteAgain(t *testing.T) {
 	defer func() { shutAt(t, other) }()
 	sitesAre(t, p, other, record.OpAdd, "BER")
 	waittest.Equal(t, "the number of the desktop's sites", 2, func() int {
-		return len(other.entered().replica.Trust.Identity().Sites)
+		return len(other.currentSite().replica.Trust.Identity().Sites)
 	})
 	var written []record.ID
 	agreed := func() bool {
-		at, store := p.entered().store, other.entered().store
+		at, store := p.currentSite().store, other.currentSite().store
 		return len(written) > 0 && store.PendingIn(berlin) == 0 && store.Frontier(berlin) == at.Frontier(berlin) && seen(other, written[len(written)-1]) &&
 			seen(p, written[len(written)-1])
 	}
@@ -147,7 +147,7 @@ func TestADeviceIsForASiteAgain(t *testing.T) {
 
 		sitesAre(t, p, other, record.OpRemove, "BER")
 		waittest.For(t, "the desktop to drop the site and its ticket", func() (any, bool) {
-			sites := other.entered().replica.Trust.Identity().Sites
+			sites := other.currentSite().replica.Trust.Identity().Sites
 			return sites, len(sites) == 1 && !seen(other, ticket)
 		})
 		sitesAre(t, p, other, record.OpAdd, "BER")
@@ -162,7 +162,7 @@ func TestADeviceIsForASiteAgain(t *testing.T) {
 			t.Error("a ticket of the site is missing after a restart")
 		}
 	}
-	if waits := other.entered().store.PendingIn(berlin); waits > 0 {
+	if waits := other.currentSite().store.PendingIn(berlin); waits > 0 {
 		t.Errorf("%d changes wait after a restart", waits)
 	}
 }

@@ -20,22 +20,22 @@ import (
 	"holdfast/backend/engine/config"
 )
 
-// wiped is what stays behind in a folder whose data was removed.
-type wiped struct {
+// wipeMark is what remains in a folder whose data was erased.
+type wipeMark struct {
 	At      time.Time `json:"at"`
 	Cluster string    `json:"cluster"`
 	Done    bool      `json:"done"`
 }
 
-// wipedFile lies in a folder whose data is to be removed, and says afterwards that it was.
-const wipedFile = "wiped.json"
+// wipeMarkFile is written before a folder's data is erased, and records afterwards that it was.
+const wipeMarkFile = "wiped.json"
 
-// siteParts are the parts of the data folder that belong to a site; the settings are the person's own. The device's folder goes last: it holds what opens the
-// others.
+// siteParts are the parts of the data folder that belong to a site; the settings belong to the user. The device folder goes last,
+// because it holds the keys to the others.
 var siteParts = []string{
 	"search",
 	projection.SnapshotFolder,
-	figuresFile,
+	metricCacheFile,
 	draftsFolder,
 	"incoming",
 	"bundles",
@@ -44,17 +44,17 @@ var siteParts = []string{
 	"store",
 	"configuration.git",
 	"configuration" + config.KeptEnding,
-	endingName,
-	endedName,
+	crashOutputName,
+	lastCrashName,
 	recovery.RejoinFile,
 	upgrade.Folder,
 	"device",
 }
 
-// asideParts begin the names of what a recovery or a return has set aside in the data folder: records lie there too.
-var asideParts = []string{datafolder.RaftLogAsidePrefix, recovery.FolderAsidePrefix, upgrade.AsideBegins}
+// asidePrefixes start the names of what a recovery, a rejoin or an upgrade has set aside. Those folders hold records too.
+var asidePrefixes = []string{datafolder.RaftLogAsidePrefix, recovery.FolderAsidePrefix, upgrade.AsideBegins}
 
-// wipe leaves the site and removes its data. What a crash leaves undone is done at the next start, before anything is opened.
+// wipe closes the site and erases its data. After a crash, the next start finishes the job before it opens anything.
 func (p *Program) wipe() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -63,47 +63,47 @@ func (p *Program) wipe() {
 	}
 	site := p.site
 	p.site = nil
-	mark := wiped{At: p.config.Wall().UTC(), Cluster: site.replica.Trust.Membership().ClusterName}
-	if err := errors.Join(p.markWiped(mark), site.close(), p.completeWipe(mark)); err != nil {
+	mark := wipeMark{At: p.config.Wall().UTC(), Cluster: site.replica.Trust.Membership().ClusterName}
+	if err := errors.Join(p.saveWipeMark(mark), site.close(), p.completeWipe(mark)); err != nil {
 		p.config.Log.Error("the data of this device could not all be removed; the rest is removed at the next start", "error", err)
 	}
 	p.changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true, Config: true})
 }
 
-// finishWipe goes on with what an interrupted wipe left.
-func (p *Program) finishWipe() error {
-	mark, found := p.wipedMark()
+// resumeWipe finishes a wipe that was interrupted, if there is one.
+func (p *Program) resumeWipe() error {
+	mark, found := p.loadWipeMark()
 	if !found || mark.Done {
 		return nil
 	}
 	return p.completeWipe(mark)
 }
 
-func (p *Program) completeWipe(mark wiped) error {
+func (p *Program) completeWipe(mark wipeMark) error {
 	if err := p.removeSite(); err != nil {
 		return err
 	}
 	mark.Done = true
-	return p.markWiped(mark)
+	return p.saveWipeMark(mark)
 }
 
-func (p *Program) markWiped(mark wiped) error {
+func (p *Program) saveWipeMark(mark wipeMark) error {
 	raw, err := json.Marshal(mark)
 	if err != nil {
 		return err
 	}
-	return diskfile.Replace(p.folder.Path(wipedFile), raw, 0o600)
+	return diskfile.Replace(p.folder.Path(wipeMarkFile), raw, 0o600)
 }
 
-func (p *Program) wipedMark() (mark wiped, found bool) {
-	raw, err := os.ReadFile(p.folder.Path(wipedFile))
+func (p *Program) loadWipeMark() (mark wipeMark, found bool) {
+	raw, err := os.ReadFile(p.folder.Path(wipeMarkFile))
 	return mark, err == nil && json.Unmarshal(raw, &mark) == nil
 }
 
 // removeSite deletes the site's parts and gives this computer a new identity.
 func (p *Program) removeSite() error {
 	const op = "program.removeSite"
-	parts, err := p.setAside()
+	parts, err := p.listSetAside()
 	if err != nil {
 		return fault.Wrap(
 			err,
@@ -127,21 +127,21 @@ func (p *Program) removeSite() error {
 	return p.folder.LoadDevice()
 }
 
-// setAside names what was set aside in the data folder.
-func (p *Program) setAside() ([]string, error) {
+// listSetAside returns the names of everything that was set aside in the data folder.
+func (p *Program) listSetAside() ([]string, error) {
 	entries, err := os.ReadDir(p.config.Data)
 	var names []string
 	for _, entry := range entries {
-		if slices.ContainsFunc(asideParts, func(begins string) bool { return strings.HasPrefix(entry.Name(), begins) }) {
+		if slices.ContainsFunc(asidePrefixes, func(begins string) bool { return strings.HasPrefix(entry.Name(), begins) }) {
 			names = append(names, entry.Name())
 		}
 	}
 	return names, err
 }
 
-// Wiped says when and by whom the data of this folder was removed; "" when it never was, or when a site was entered since.
+// Wiped tells the user when and by whom this folder's data was erased. It returns "" if it never was, or if a site was set up since.
 func (p *Program) Wiped() string {
-	mark, found := p.wipedMark()
+	mark, found := p.loadWipeMark()
 	if !found {
 		return ""
 	}
@@ -150,9 +150,9 @@ func (p *Program) Wiped() string {
 	) + "."
 }
 
-// forgetWipe lets a folder begin again.
-func (p *Program) forgetWipe() error {
-	if err := os.Remove(p.folder.Path(wipedFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+// removeWipeMark deletes the record of a wipe when a new site is set up.
+func (p *Program) removeWipeMark() error {
+	if err := os.Remove(p.folder.Path(wipeMarkFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fault.Wrap(
 			err,
 			fault.ReadOnly,

@@ -18,7 +18,7 @@ func TestNothingThatWasTypedStaysBehindAWipe(t *testing.T) {
 	}
 	typing(t, p, report(t, p), "title", secret)
 	shutAt(t, p)
-	if _, err := recovery.Recover(t.Context(), ForRecovery(quietly(folder)), recovery.Recovering{Key: key}); err != nil {
+	if _, err := recovery.Recover(t.Context(), ForRecovery(quietly(folder)), recovery.RecoverOptions{Key: key}); err != nil {
 		t.Fatal(err)
 	}
 	joinedAgain := filepath.Join(folder, recovery.FolderAsidePrefix+"20260101T000000.000", "store")

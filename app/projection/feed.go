@@ -20,7 +20,7 @@ import (
 	"holdfast/backend/engine/store"
 )
 
-// Feed keeps the tables and the index current with the store and tells the interface what changed. It is the way back from store to screen.
+// Feed keeps the lists and the search index current with the store, and tells the interface what changed.
 type Feed struct {
 	store         *store.Store
 	tables        *query.Tables
@@ -31,84 +31,84 @@ type Feed struct {
 	version       string // of the program
 	configuration Configuration
 	modules       Modules
-	parked        *parkedCount
-	tender        *scheduler.Queue
+	parked        *parkedCounts
+	pending       *scheduler.Queue
 	overdue       *scheduler.CheckCache
-	kept          *keptLists
+	snapshot      *snapshotFile
 
-	subscription *store.Subscription
-	taken        atomic.Uint64 // the store's revision that tables and index follow
-	missed       atomic.Bool   // a change could not be followed
-	worked       int           // how many records changed since memory was given back
-	indexed      indexed
-	keepable     milestone    // for the file of the lists; held with keeping
-	changed      atomic.Int64 // how many rows may be other than in the file of the lists
-	tended       atomic.Int64 // how many records that file has the next start look at
-	looked       atomic.Int64 // how many records that file has the next start pass over
-	keeping      sync.Mutex   // held while that is written
-	refills      sync.WaitGroup
-	life         context.Context // of all that runs in the background
-	stop         context.CancelFunc
-	ending       chan struct{} // closed when following is to end after the change at hand
-	done         sync.WaitGroup
+	subscription        *store.Subscription
+	revision            atomic.Uint64 // the store revision that the lists and the index have reached
+	failed              atomic.Bool   // a change could not be applied
+	changedSinceRelease int           // records changed since memory was last released
+	indexState          indexState
+	snapshotCheckpoint  checkpoint   // for the snapshot; guarded by snapshotMu
+	unsavedRows         atomic.Int64 // rows that may differ from the snapshot
+	savedPending        atomic.Int64 // pending-work entries in the snapshot
+	savedChecks         atomic.Int64 // overdue checks in the snapshot
+	snapshotMu          sync.Mutex   // held while the snapshot is written
+	rebuilds            sync.WaitGroup
+	life                context.Context // of all background work
+	stop                context.CancelFunc
+	closing             chan struct{} // closed to stop following after the current change
+	background          sync.WaitGroup
 }
 
-// Start loads everything and then follows the store. Changes between the two are not missed: the subscription comes first.
+// Start loads the lists and the index, and then follows the store. It subscribes first, so no change in between is missed.
 func (f *Feed) Start(ctx context.Context, index *search.Index) error {
 	f.index = index
 	f.subscription = f.store.Subscribe(16)
-	f.taken.Store(f.store.Revision())
+	f.revision.Store(f.store.Revision())
 	f.life, f.stop = context.WithCancel(context.Background())
-	f.ending = make(chan struct{})
+	f.closing = make(chan struct{})
 	if err := f.load(ctx); err != nil {
 		f.subscription.Close()
-		f.end()
+		f.stopAndWait()
 		return err
 	}
-	f.done.Go(func() { f.follow(f.life) })
+	f.background.Go(func() { f.follow(f.life) })
 	return nil
 }
 
-// end stops whatever is under way and waits for it.
-func (f *Feed) end() {
+// stopAndWait cancels all background work and waits for it.
+func (f *Feed) stopAndWait() {
 	f.stop()
-	f.refills.Wait()
-	f.done.Wait()
+	f.rebuilds.Wait()
+	f.background.Wait()
 }
 
-// settleTime is how long the end of the program may wait for the index, so that the next start need not fill it.
-const settleTime = 2 * time.Second
+// closeTimeout limits how long Close waits for the index, which saves the next start from rebuilding it.
+const closeTimeout = 2 * time.Second
 
-// Close takes what the store has told, as far as there is time, and notes how far the index has come.
+// Close applies the outstanding changes as far as time allows, saves a snapshot if worthwhile, and records the index's position.
 func (f *Feed) Close() {
-	ctx, cancel := context.WithTimeout(context.Background(), settleTime)
+	ctx, cancel := context.WithTimeout(context.Background(), closeTimeout)
 	defer cancel()
-	defer f.end()
+	defer f.stopAndWait()
 	context.AfterFunc(ctx, f.stop)
-	close(f.ending)
-	f.done.Wait()
-	for !f.missed.Load() && f.taken.Load() < f.store.Revision() && ctx.Err() == nil {
+	close(f.closing)
+	f.background.Wait()
+	for !f.failed.Load() && f.revision.Load() < f.store.Revision() && ctx.Err() == nil {
 		select {
 		case set, open := <-f.subscription.C():
 			if !open {
 				return
 			}
-			f.accept(ctx, set)
+			f.handleChanges(ctx, set)
 		case <-ctx.Done():
 		}
 	}
 	f.subscription.Close()
-	f.keep(enoughAtClose)
+	f.startSnapshot(thresholdAtClose)
 	f.markIndex(0)
 	f.FlushIndex(ctx)
 }
 
-// load fills the tables from what was kept of them or else from all records, and brings the index to where the store stands.
+// load fills the lists from the snapshot, or else from all records, and brings the index up to date.
 func (f *Feed) load(ctx context.Context) error {
-	if err := f.parked.refresh(ctx); err != nil {
+	if err := f.parked.recount(ctx); err != nil {
 		return err
 	}
-	restored, err := f.restoreLists(ctx)
+	restored, err := f.restoreSnapshot(ctx)
 	if err == nil && !restored {
 		err = f.loadTables(ctx)
 	}
@@ -118,82 +118,84 @@ func (f *Feed) load(ctx context.Context) error {
 	return f.loadIndex(ctx)
 }
 
-// loadTables reads all records into the tables.
+// loadTables reads all records into the lists.
 func (f *Feed) loadTables(ctx context.Context) error {
 	_, err := f.tables.Load(ctx)
-	f.changed.Store(int64(f.tables.Len()))
-	f.worked += f.tables.Len()
+	f.unsavedRows.Store(int64(f.tables.Len()))
+	f.changedSinceRelease += f.tables.Len()
 	return err
 }
 
-// readAll brings tables and index up to date with a store that may have changed everywhere.
-func (f *Feed) readAll(ctx context.Context) error {
+// reloadAll rebuilds the lists and the index after the store may have changed everywhere.
+func (f *Feed) reloadAll(ctx context.Context) error {
 	err := f.loadTables(ctx)
 	f.RebuildIndex()
 	return err
 }
 
+// follow applies changes of the store and of the configuration until the feed ends, and does housekeeping while nothing changes.
 func (f *Feed) follow(ctx context.Context) {
-	f.configuration.Follow(ctx) // what was decided before the last stop may not have been followed
+	f.configuration.Follow(ctx) // a publication committed just before the last stop may not have been applied
 	f.markIndex(0)
-	quiet := time.NewTimer(quietTime)
+	quiet := time.NewTimer(idleTime)
 	defer quiet.Stop()
 	for {
 		select {
 		case <-ctx.Done():
 			return
-		case <-f.ending:
+		case <-f.closing:
 			return
 		case <-f.configuration.Changed():
-			f.report(ctx, f.rederive(ctx))
-			quiet.Reset(quietTime)
+			f.logFailure(ctx, f.applyConfiguration(ctx))
+			quiet.Reset(idleTime)
 		case <-f.index.Anew():
 			f.RebuildIndex()
-			quiet.Reset(quietTime)
+			quiet.Reset(idleTime)
 		case <-quiet.C:
-			f.giveBack()
-			kept, marked := f.keep(enoughInQuiet), f.markIndex(0)
+			f.releaseMemory()
+			kept, marked := f.startSnapshot(thresholdWhenIdle), f.markIndex(0)
 			if !kept || !marked {
-				quiet.Reset(quietTime)
+				quiet.Reset(idleTime)
 				continue
 			}
-			f.done.Go(func() { f.prove(ctx) })
+			f.background.Go(func() { f.verifyStore(ctx) })
 		case set, open := <-f.subscription.C():
 			if !open {
 				return
 			}
-			f.accept(ctx, set)
-			f.keep(enoughAtWork)
-			f.markIndex(indexAhead)
-			quiet.Reset(quietTime)
+			f.handleChanges(ctx, set)
+			f.startSnapshot(thresholdWhenBusy)
+			f.markIndex(maxUnmarkedDocuments)
+			quiet.Reset(idleTime)
 		}
 	}
 }
 
-// muchWork is how many changed records leave so much garbage that it is worth giving back.
-const muchWork = 1000
+// releaseMemoryAfter is the number of changed records after which releasing memory is worthwhile.
+const releaseMemoryAfter = 1000
 
-// giveBack returns memory that was used for a while to the operating system, which the runtime does only in the course of minutes.
-func (f *Feed) giveBack() {
-	if f.worked > muchWork {
+// releaseMemory returns freed memory to the operating system after heavy work. The runtime would take minutes to do so.
+func (f *Feed) releaseMemory() {
+	if f.changedSinceRelease > releaseMemoryAfter {
 		debug.FreeOSMemory()
-		f.worked = 0
+		f.changedSinceRelease = 0
 	}
 }
 
-func (f *Feed) accept(ctx context.Context, set store.ChangeSet) {
-	err := f.take(ctx, set)
-	f.worked += len(set.Records)
-	f.taken.Store(max(f.taken.Load(), set.Revision))
+// handleChanges applies a change set, advances the feed's revision and logs a failure.
+func (f *Feed) handleChanges(ctx context.Context, set store.ChangeSet) {
+	err := f.applyChanges(ctx, set)
+	f.changedSinceRelease += len(set.Records)
+	f.revision.Store(max(f.revision.Load(), set.Revision))
 	if err != nil {
-		f.missed.Store(true)
+		f.failed.Store(true)
 	}
-	f.report(ctx, err)
+	f.logFailure(ctx, err)
 }
 
-// CatchUp waits until lists and index show all that the store holds now, or either ends.
+// CatchUp waits until the lists and the index show everything that the store holds now, or until ctx or the feed ends.
 func (f *Feed) CatchUp(ctx context.Context) {
-	for wanted := f.store.Revision(); f.taken.Load() < wanted; {
+	for wanted := f.store.Revision(); f.revision.Load() < wanted; {
 		select {
 		case <-ctx.Done():
 			return
@@ -204,43 +206,43 @@ func (f *Feed) CatchUp(ctx context.Context) {
 	}
 }
 
-// milestone is a position of the store that the lists and the index are on their way to. The zero value is none.
-type milestone struct {
+// checkpoint is a store position that the lists and the index have yet to reach. The zero value is no position.
+type checkpoint struct {
 	position store.Position
 	revision uint64
 }
 
-// reached gives a position that lists and index stand at or beyond: where the store stands now, or else where it stood at an earlier call. It is false while
-// they are on their way.
-func (m *milestone) reached(f *Feed) (store.Position, bool) {
-	taken := f.taken.Load()
+// reachedPosition returns a store position that the feed has reached: the current one, or else the one remembered from an earlier call.
+// It returns false, and remembers the position, while the feed is behind.
+func (m *checkpoint) reachedPosition(f *Feed) (store.Position, bool) {
+	taken := f.revision.Load()
 	position, revision := f.store.Position()
 	if taken < revision && m.revision > 0 {
 		position, revision = m.position, m.revision
 	}
-	if f.missed.Load() || taken < revision {
-		*m = milestone{position, revision}
+	if f.failed.Load() || taken < revision {
+		*m = checkpoint{position, revision}
 		return store.Position{}, false
 	}
-	*m = milestone{}
+	*m = checkpoint{}
 	return position, true
 }
 
-func (f *Feed) report(ctx context.Context, err error) {
+func (f *Feed) logFailure(ctx context.Context, err error) {
 	if err != nil && ctx.Err() == nil {
 		f.log.Error("a change is not shown yet; it will be after the next start", "error", err)
 	}
 }
 
-// rederive makes the rows anew: phases and due times follow from the configuration in force.
-func (f *Feed) rederive(ctx context.Context) error {
+// applyConfiguration recomputes all rows, because phases and due times depend on the configuration in force.
+func (f *Feed) applyConfiguration(ctx context.Context) error {
 	redefined, err := f.tables.Redefine(ctx, f.desk.Kinds())
 	if err != nil {
 		return err
 	}
 	if redefined {
-		f.changed.Store(int64(f.tables.Len()))
-		f.RebuildIndex() // other fields are searched
+		f.unsavedRows.Store(int64(f.tables.Len()))
+		f.RebuildIndex() // the searchable fields have changed
 	} else if err := f.loadTables(ctx); err != nil {
 		return err
 	}
@@ -248,15 +250,16 @@ func (f *Feed) rederive(ctx context.Context) error {
 	return nil
 }
 
-func (f *Feed) take(ctx context.Context, set store.ChangeSet) error {
+// applyChanges updates the lists and the index for a change set, and sends the change event.
+func (f *Feed) applyChanges(ctx context.Context, set store.ChangeSet) error {
 	event := api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true}
 	if len(set.Moved) > 0 || set.Everything {
-		if err := f.parked.refresh(ctx); err != nil {
+		if err := f.parked.recount(ctx); err != nil {
 			return err
 		}
 	}
 	if set.Everything {
-		if err := f.readAll(ctx); err != nil {
+		if err := f.reloadAll(ctx); err != nil {
 			return err
 		}
 		event.Kinds, event.Config = []string{broadcast.AllKinds}, true
@@ -264,7 +267,7 @@ func (f *Feed) take(ctx context.Context, set store.ChangeSet) error {
 		f.changes.Send(event)
 		return nil
 	}
-	if err := f.refresh(set.Records, &event); err != nil {
+	if err := f.refreshRecords(set.Records, &event); err != nil {
 		return err
 	}
 	if slices.Contains(set.Records, desk.RepositoryID) {
@@ -275,41 +278,42 @@ func (f *Feed) take(ctx context.Context, set store.ChangeSet) error {
 	return nil
 }
 
-func (f *Feed) refresh(ids []record.ID, event *api.ChangeEvent) error {
-	states, gone, err := f.views(ids)
+// refreshRecords updates the rows and documents of the changed records and of those that depend on them, and describes them in event.
+func (f *Feed) refreshRecords(ids []record.ID, event *api.ChangeEvent) error {
+	states, gone, err := f.readRecords(ids)
 	if err != nil {
 		return err
 	}
-	f.changed.Add(int64(len(ids)))
-	merged := f.modules.related(f.tables, states)
-	if told := append(slices.Clip(ids), merged...); len(told) <= broadcast.MaxIDs {
-		for _, id := range told {
+	f.unsavedRows.Add(int64(len(ids)))
+	related := f.modules.related(f.tables, states)
+	if ok := append(slices.Clip(ids), related...); len(ok) <= broadcast.MaxIDs {
+		for _, id := range ok {
 			event.IDs = append(event.IDs, id.String())
 		}
 	}
 	kinds := map[string]bool{}
-	for _, kind := range f.tables.Forget(gone...) { // their creation was refused, or given up
+	for _, kind := range f.tables.Forget(gone...) { // their creation was refused or withdrawn
 		kinds[kind] = true
 	}
 	for _, state := range states {
-		f.tender.Add(state)
+		f.pending.Add(state)
 		kinds[state.Kind] = true
 	}
 	event.Kinds = append(event.Kinds, slices.Sorted(maps.Keys(kinds))...)
-	f.putDocuments(states, gone)
+	f.indexRecords(states, gone)
 	f.tables.Refresh(states...)
-	if err := f.refreshMerged(merged); err != nil {
+	if err := f.refreshRows(related); err != nil {
 		return err
 	}
-	promised, err := f.refreshPromised(states)
-	if promised {
+	dependents, err := f.refreshDependents(states)
+	if dependents {
 		event.IDs, event.Kinds = []string{}, []string{broadcast.AllKinds}
 	}
 	return err
 }
 
-// views reads records, and names those that are no more.
-func (f *Feed) views(ids []record.ID) (states []*record.State, gone []record.ID, err error) {
+// readRecords reads records, and returns separately the ids of those that no longer exist.
+func (f *Feed) readRecords(ids []record.ID) (states []*record.State, gone []record.ID, err error) {
 	states = make([]*record.State, 0, len(ids))
 	for _, id := range ids {
 		state, err := f.store.View(id)
@@ -325,34 +329,33 @@ func (f *Feed) views(ids []record.ID) (states []*record.State, gone []record.ID,
 	return states, gone, nil
 }
 
-// refreshPromised brings the rows of open tickets up to date whose service is among the records: it says which service level they have, and so when they are
-// due. It tells whether there were any.
-func (f *Feed) refreshPromised(changed []*record.State) (bool, error) {
-	any := false
+// refreshDependents updates the rows that the areas derive from the changed records, and reports whether there were any.
+func (f *Feed) refreshDependents(changed []*record.State) (bool, error) {
+	found := false
 	for _, source := range changed {
-		for batch := range slices.Chunk(f.modules.dependents(f.tables, source), renewBatch) {
-			promised, _, err := f.views(batch)
+		for batch := range slices.Chunk(f.modules.dependents(f.tables, source), refreshBatchSize) {
+			dependents, _, err := f.readRecords(batch)
 			if err != nil {
-				return any, err
+				return found, err
 			}
-			for _, state := range promised {
-				f.tender.Add(state)
+			for _, state := range dependents {
+				f.pending.Add(state)
 			}
-			f.tables.Refresh(promised...)
-			f.changed.Add(int64(len(promised)))
-			any = true
+			f.tables.Refresh(dependents...)
+			f.unsavedRows.Add(int64(len(dependents)))
+			found = true
 		}
 	}
-	return any, nil
+	return found, nil
 }
 
-// refreshMerged brings the rows of such tickets up to date.
-func (f *Feed) refreshMerged(ids []record.ID) error {
-	states, _, err := f.views(ids)
+// refreshRows updates the rows of records that have not changed themselves.
+func (f *Feed) refreshRows(ids []record.ID) error {
+	states, _, err := f.readRecords(ids)
 	f.tables.Refresh(states...)
-	f.changed.Add(int64(len(states)))
+	f.unsavedRows.Add(int64(len(states)))
 	return err
 }
 
 // Revision returns the revision of the store that the lists and the index have reached.
-func (f *Feed) Revision() uint64 { return f.taken.Load() }
+func (f *Feed) Revision() uint64 { return f.revision.Load() }

@@ -25,35 +25,37 @@ import (
 // SnapshotFolder lies in the data folder. Its one file holds the lists as they were a while ago, so that a start reads only what changed since. It is derived and
 // disposable.
 const (
-	SnapshotFolder = "lists"
-	listsFile      = "rows"
+	// SnapshotFolder is inside the data folder. Its one file holds a snapshot of the lists, so that a start reads only what changed
+	// since. It can be deleted at any time.
+	SnapshotFolder   = "lists"
+	snapshotFileName = "rows"
 )
 
-// keptLists writes the lists to the disk and reads them back.
-type keptLists struct {
+// snapshotFile writes the lists to disk and reads them back.
+type snapshotFile struct {
 	folder string
 	key    []byte // of an encrypted data folder
 	log    *slog.Logger
 	mu     sync.Mutex // held while the file is written or removed
 }
 
-// listsNote says what the lists of a file are good for: they are what this version of the program makes of the records at a position by a configuration.
-type listsNote struct {
+// snapshotHeader says what a snapshot is valid for: the records at a store position, under one program version and one configuration.
+type snapshotHeader struct {
 	Version       string                   `cbor:"1,keyasint"`
 	Configuration string                   `cbor:"2,keyasint"`
 	Position      store.Position           `cbor:"3,keyasint"`
 	Records       int                      `cbor:"4,keyasint"`
 	Tended        []scheduler.QueuedRecord `cbor:"5,keyasint,omitempty"`
-	Looked        []byte                   `cbor:"6,keyasint,omitempty"` // of overdue
+	Looked        []byte                   `cbor:"6,keyasint,omitempty"` // a scheduler.CheckCache snapshot
 }
 
-func (k *keptLists) path() string { return filepath.Join(k.folder, listsFile) }
+func (k *snapshotFile) path() string { return filepath.Join(k.folder, snapshotFileName) }
 
-// tidy removes what a kill left of a file that was being written.
-func (k *keptLists) tidy() {
+// removeLeftovers deletes temporary files that a crash left behind.
+func (k *snapshotFile) removeLeftovers() {
 	entries, err := os.ReadDir(k.folder)
 	for _, entry := range entries {
-		if entry.Name() != listsFile {
+		if entry.Name() != snapshotFileName {
 			err = errors.Join(err, os.Remove(filepath.Join(k.folder, entry.Name())))
 		}
 	}
@@ -62,17 +64,18 @@ func (k *keptLists) tidy() {
 	}
 }
 
-// restore fills empty tables from the file, if good says so of its note. A file that is not good is removed: it may hold what was removed for good.
-func (k *keptLists) restore(tables *query.Tables, good func(*listsNote) bool) bool {
-	k.tidy()
+// restore fills empty tables from the file if isValid accepts its header. A rejected file is deleted, because it may hold erased
+// content.
+func (k *snapshotFile) restore(tables *query.Tables, isValid func(*snapshotHeader) bool) bool {
+	k.removeLeftovers()
 	file, err := os.Open(k.path())
 	if errors.Is(err, fs.ErrNotExist) {
 		return false
 	}
 	if err == nil {
 		err = tables.Restore(file, k.key, func(raw string) bool {
-			var note listsNote
-			return record.Decode([]byte(raw), &note) == nil && good(&note)
+			var header snapshotHeader
+			return record.Decode([]byte(raw), &header) == nil && isValid(&header)
 		})
 		err = errors.Join(err, file.Close())
 	}
@@ -86,9 +89,9 @@ func (k *keptLists) restore(tables *query.Tables, good func(*listsNote) bool) bo
 	return false
 }
 
-// save writes the file, unless what it is good for is no longer so at the end.
-func (k *keptLists) save(tables *query.Tables, note *listsNote, still func() bool) error {
-	raw, err := record.Encode(note)
+// save writes the file, but discards it if stillValid returns false at the end.
+func (k *snapshotFile) save(tables *query.Tables, header *snapshotHeader, stillValid func() bool) error {
+	raw, err := record.Encode(header)
 	if err != nil {
 		return err
 	}
@@ -100,116 +103,119 @@ func (k *keptLists) save(tables *query.Tables, note *listsNote, still func() boo
 	return diskfile.Write(k.path(), 0o600, func(to io.Writer) error {
 		buffered := bufio.NewWriterSize(to, 1<<20)
 		err := errors.Join(tables.Save(buffered, k.key, string(raw)), buffered.Flush())
-		if err == nil && !still() {
-			err = errOvertaken
+		if err == nil && !stillValid() {
+			err = errConfigurationChanged
 		}
 		return err
 	})
 }
 
-// errOvertaken ends the writing of lists that follow from a configuration which is no longer in force.
-var errOvertaken = errors.New("another configuration came into force")
+// errConfigurationChanged aborts a snapshot whose configuration is no longer in force.
+var errConfigurationChanged = errors.New("another configuration came into force")
 
-// discard removes the file.
-func (k *keptLists) discard() error {
+// discard deletes the file.
+func (k *snapshotFile) discard() error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	return os.RemoveAll(k.folder)
 }
 
-// restoreLists fills the tables from the disk and brings them up to date. It is false, with empty tables, where all records have to be read.
-func (f *Feed) restoreLists(ctx context.Context) (bool, error) {
+// restoreSnapshot fills the lists from the snapshot and brings them up to date. It returns false, leaving them empty, if all records
+// must be read.
+func (f *Feed) restoreSnapshot(ctx context.Context) (bool, error) {
 	var changed []record.ID
 	var failed error
-	var tended []scheduler.QueuedRecord
-	var looked []byte
-	restored := f.kept.restore(f.tables, func(note *listsNote) bool {
-		if note.Version != f.version || note.Configuration != f.configuration.Commit() {
+	var pending []scheduler.QueuedRecord
+	var checks []byte
+	restored := f.snapshot.restore(f.tables, func(header *snapshotHeader) bool {
+		if header.Version != f.version || header.Configuration != f.configuration.Commit() {
 			return false
 		}
-		told := false
-		changed, told, failed = f.store.Since(ctx, note.Position, sinceMost(note.Records))
-		tended, looked = note.Tended, note.Looked
-		return told
+		ok := false
+		changed, ok, failed = f.store.Since(ctx, header.Position, maxIncrementalChanges(header.Records))
+		pending, checks = header.Tended, header.Looked
+		return ok
 	})
 	if failed != nil || !restored {
 		return false, failed
 	}
-	f.overdue.Restore(looked, f.configuration.Rulebook())
-	f.looked.Store(int64(f.overdue.Len()))
-	f.tended.Store(int64(len(tended)))
-	f.tender.Restore(tended, func(id record.ID) clock.Stamp {
+	f.overdue.Restore(checks, f.configuration.Rulebook())
+	f.savedChecks.Store(int64(f.overdue.Len()))
+	f.savedPending.Store(int64(len(pending)))
+	f.pending.Restore(pending, func(id record.ID) clock.Stamp {
 		row, _ := f.tables.Row(id)
 		return row.Edited
 	})
-	f.changed.Store(int64(len(changed)))
-	return true, f.renew(ctx, append(changed, f.unsure()...))
+	f.unsavedRows.Store(int64(len(changed)))
+	return true, f.refreshRestoredRows(ctx, append(changed, f.unreliableRows()...))
 }
 
-// tendedMax is how many records to be looked at the file can name. There are more for a moment only.
-const tendedMax = 100_000
+// maxSavedPendingWork limits the pending-work entries in a snapshot. The queue is longer only briefly.
+const maxSavedPendingWork = 100_000
 
-// sinceMost gives up to how many changes reading what they touched is quicker than reading all records.
-func sinceMost(records int) uint64 { return uint64(records/2 + 1000) }
+// maxIncrementalChanges returns up to how many changes it is faster to read the changed records than all records.
+func maxIncrementalChanges(records int) uint64 { return uint64(records/2 + 1000) }
 
-// unsure gives the records whose rows may have to change although nothing was agreed: those with tentative edits, which a power cut can take away, and those
-// whose parked edits are not as many as their rows say.
-func (f *Feed) unsure() []record.ID {
+// unreliableRows returns the records whose rows may be wrong even without a new commit: those with tentative edits, which a power cut
+// can lose, and those with parked edits.
+func (f *Feed) unreliableRows() []record.ID {
 	ids := f.tables.Having(query.FacetMark, query.MarkPending, query.MarkParked)
-	return append(ids, f.parked.all()...)
+	return append(ids, f.parked.recordIDs()...)
 }
 
-// renewBatch is how many records renew reads at once.
-const renewBatch = 1000
+// refreshBatchSize is how many records are read at once to refresh their rows.
+const refreshBatchSize = 1000
 
-// renew brings the rows of records up to date, and those of the tickets that hang on them.
-func (f *Feed) renew(ctx context.Context, ids []record.ID) error {
-	for batch := range slices.Chunk(ids, renewBatch) {
+// refreshRestoredRows updates the rows of the given records and of their dependents.
+func (f *Feed) refreshRestoredRows(ctx context.Context, ids []record.ID) error {
+	for batch := range slices.Chunk(ids, refreshBatchSize) {
 		if err := ctx.Err(); err != nil {
 			return err
 		}
-		states, gone, err := f.views(batch)
+		states, gone, err := f.readRecords(batch)
 		if err != nil {
 			return err
 		}
 		f.tables.Forget(gone...)
 		for _, state := range states {
-			f.tender.Add(state)
+			f.pending.Add(state)
 		}
 		f.tables.Refresh(states...)
-		if _, err := f.refreshPromised(states); err != nil {
+		if _, err := f.refreshDependents(states); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// The lists are written anew once enough rows are other than in the file: while the program runs after some quiet, or, when there is none, once so many are
-// other that reading them would make the next start slow after a kill; and when it closes. Each is a part of all rows and some more.
+// A new snapshot is written once enough rows differ from the last one. The threshold is low after a quiet period and at closing. During
+// constant work it is high, but keeps the next start fast after a crash.
 var (
-	enoughInQuiet = part{100, 100}
-	enoughAtWork  = part{4, 5000}
-	enoughAtClose = part{500, 20}
+	thresholdWhenIdle = threshold{100, 100}
+	thresholdWhenBusy = threshold{4, 5000}
+	thresholdAtClose  = threshold{500, 20}
 )
 
-type part struct{ share, more int }
+// threshold is a number of rows: all rows divided by divisor, plus extra.
+type threshold struct{ divisor, extra int }
 
-// quietTime is how long nothing has changed when nobody works.
-const quietTime = 15 * time.Second
+// idleTime is how long the store must be unchanged for the feed to count as idle.
+const idleTime = 15 * time.Second
 
-// DropSnapshot removes the file, which may hold what was removed for good, and has it written anew.
+// DropSnapshot deletes the snapshot, which may hold erased content, and makes a new one due.
 func (f *Feed) DropSnapshot() error {
-	f.changed.Store(int64(f.tables.Len()))
-	return f.kept.discard()
+	f.unsavedRows.Store(int64(f.tables.Len()))
+	return f.snapshot.discard()
 }
 
-// prove has the database's new tables read while nobody works, which the next start would do otherwise. It ends with the feed.
-func (f *Feed) prove(ctx context.Context) {
+// verifyStore verifies the database's new tables while the program is idle, which the next start would otherwise have to do. It ends
+// with the feed.
+func (f *Feed) verifyStore(ctx context.Context) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	go func() {
 		select {
-		case <-f.ending:
+		case <-f.closing:
 			cancel()
 		case <-ctx.Done():
 		}
@@ -219,52 +225,53 @@ func (f *Feed) prove(ctx context.Context) {
 	}
 }
 
-func (f *Feed) outdated(enough part) bool {
-	done := max(0, int(f.tended.Load())-f.tender.Len(), f.overdue.Len()-int(f.looked.Load())) // the next start would do it once more
-	return int(f.changed.Load())+done > f.tables.Len()/enough.share+enough.more
+// isSnapshotOutdated reports whether the changed rows and the finished scheduler work since the last snapshot exceed the threshold.
+func (f *Feed) isSnapshotOutdated(minimum threshold) bool {
+	done := max(0, int(f.savedPending.Load())-f.pending.Len(), f.overdue.Len()-int(f.savedChecks.Load())) // work that the next start would repeat
+	return int(f.unsavedRows.Load())+done > f.tables.Len()/minimum.divisor+minimum.extra
 }
 
-// keep begins to write the lists if enough rows are other than in the file. It is false where it has to be tried again: they do not stand where the store does,
-// or are being written.
-func (f *Feed) keep(enough part) bool {
-	if !f.outdated(enough) {
+// startSnapshot starts writing a snapshot if the last one is outdated. It returns false if it must be called again because the lists
+// are behind the store, a job is running or a snapshot is being written.
+func (f *Feed) startSnapshot(minimum threshold) bool {
+	if !f.isSnapshotOutdated(minimum) {
 		return true
 	}
-	if !f.keeping.TryLock() {
+	if !f.snapshotMu.TryLock() {
 		return false
 	}
-	tended, told := f.tender.Snapshot()
-	looked, still := f.overdue.Snapshot()
-	position, reached := f.keepable.reached(f)
-	if !told || !still || !reached || len(tended) > tendedMax {
-		f.keeping.Unlock()
+	pending, ok := f.pending.Snapshot()
+	checks, stillValid := f.overdue.Snapshot()
+	position, reached := f.snapshotCheckpoint.reachedPosition(f)
+	if !ok || !stillValid || !reached || len(pending) > maxSavedPendingWork {
+		f.snapshotMu.Unlock()
 		return false
 	}
-	force, changed := f.configuration.Commit(), f.changed.Load()
-	note := &listsNote{Version: f.version, Configuration: force, Position: position, Records: f.tables.Len(), Tended: tended, Looked: looked}
-	f.done.Go(func() {
-		defer f.keeping.Unlock()
-		if err := f.kept.save(f.tables, note, func() bool { return f.configuration.Commit() == force }); err != nil {
+	commit, changed := f.configuration.Commit(), f.unsavedRows.Load()
+	header := &snapshotHeader{Version: f.version, Configuration: commit, Position: position, Records: f.tables.Len(), Tended: pending, Looked: checks}
+	f.background.Go(func() {
+		defer f.snapshotMu.Unlock()
+		if err := f.snapshot.save(f.tables, header, func() bool { return f.configuration.Commit() == commit }); err != nil {
 			f.log.Warn("the lists could not be written; the next start may take longer", "error", err)
 			return
 		}
-		f.changed.Add(-changed)
-		f.tended.Store(int64(len(tended)))
-		f.looked.Store(int64(len(looked) / scheduler.CheckBytes))
+		f.unsavedRows.Add(-changed)
+		f.savedPending.Store(int64(len(pending)))
+		f.savedChecks.Store(int64(len(checks) / scheduler.CheckBytes))
 	})
 	return true
 }
 
 // UnsavedRows returns how many rows may differ from the snapshot on disk.
-func (f *Feed) UnsavedRows() int { return int(f.changed.Load()) }
+func (f *Feed) UnsavedRows() int { return int(f.unsavedRows.Load()) }
 
 // SaveSnapshot writes the snapshot however few rows have changed, and waits for it. It returns false if it must be called again
 // because the lists are behind the store or a snapshot is being written.
 func (f *Feed) SaveSnapshot() bool {
-	if !f.keep(part{share: 1, more: math.MinInt32}) {
+	if !f.startSnapshot(threshold{divisor: 1, extra: math.MinInt32}) {
 		return false
 	}
-	f.keeping.Lock()
-	defer f.keeping.Unlock()
+	f.snapshotMu.Lock()
+	defer f.snapshotMu.Unlock()
 	return true
 }

@@ -10,28 +10,28 @@ import (
 	"holdfast/backend/engine/store"
 )
 
-// parkedCount counts the parked edits of each record, for lists.
-type parkedCount struct {
+// parkedCounts holds the number of parked edits of each record, for the lists.
+type parkedCounts struct {
 	store *store.Store
 	mu    sync.RWMutex
 	count map[record.ID]int
 }
 
-func (c *parkedCount) of(id record.ID) int {
+func (c *parkedCounts) of(id record.ID) int {
 	c.mu.RLock()
 	defer c.mu.RUnlock()
 	return c.count[id]
 }
 
-// all names the records that have some.
-func (c *parkedCount) all() []record.ID {
+// recordIDs returns the records that have parked edits.
+func (c *parkedCounts) recordIDs() []record.ID {
 	c.mu.RLock()
 	defer c.mu.RUnlock()
 	return slices.Collect(maps.Keys(c.count))
 }
 
-// refresh counts anew. There are few parked edits: each waits for a person.
-func (c *parkedCount) refresh(ctx context.Context) error {
+// recount counts all parked edits again. There are few, because each waits for a person.
+func (c *parkedCounts) recount(ctx context.Context) error {
 	count := map[record.ID]int{}
 	for cursor, first := "", true; first || cursor != ""; first = false {
 		edits, next, err := c.store.Parked(ctx, cursor)

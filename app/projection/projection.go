@@ -50,8 +50,8 @@ type Configuration interface {
 func New(c Config) *Feed {
 	f := &Feed{
 		store: c.Store, desk: c.Desk, modules: c.Modules, changes: c.Changes, log: c.Log, version: c.Version,
-		configuration: c.Configuration, parked: &parkedCount{store: c.Store}, tender: c.Pending, overdue: c.Overdue,
-		kept: &keptLists{folder: c.SnapshotDir, key: c.Key, log: c.Log},
+		configuration: c.Configuration, parked: &parkedCounts{store: c.Store}, pending: c.Pending, overdue: c.Overdue,
+		snapshot: &snapshotFile{folder: c.SnapshotDir, key: c.Key, log: c.Log},
 	}
 	f.tables = query.NewTables(query.TablesConfig{
 		Store: c.Pending.Watch(c.Store), Kinds: c.Desk.Kinds(), Groups: c.Modules.sharedTables(), Phase: c.Desk.PhaseOf,

@@ -15,65 +15,66 @@ import (
 	"holdfast/backend/engine/store"
 )
 
-// indexed is what the feed knows of the search index.
-type indexed struct {
-	next     milestone
-	unmarked atomic.Int64 // documents put since the index was marked last
-	filling  atomic.Int32 // refills that are under way or have failed: no other mark holds
+// indexState is what the feed knows about the search index.
+type indexState struct {
+	next       checkpoint
+	unmarked   atomic.Int64 // documents indexed since the last mark
+	rebuilding atomic.Int32 // rebuilds that are running or have failed; while there are any, no mark is set
 }
 
-// indexNote says what the index holds: what this version of the program makes of the records at a position.
-type indexNote struct {
+// indexMark describes the index's content: the records at a store position, as indexed by one program version.
+type indexMark struct {
 	Version  string         `cbor:"1,keyasint"`
 	Position store.Position `cbor:"2,keyasint"`
 	Records  int            `cbor:"3,keyasint"`
 }
 
-// indexBatch is how many documents are handed to the index at once.
-const indexBatch = 1000
+// indexBatchSize is how many documents are passed to the index at once.
+const indexBatchSize = 1000
 
-// indexAhead is how many documents the index may be ahead of its mark while changes come: so many the next start reads again after a kill.
-const indexAhead = 2000
+// maxUnmarkedDocuments is how far the index may run ahead of its mark while changes keep coming. After a crash, the next start indexes
+// that many again.
+const maxUnmarkedDocuments = 2000
 
-// loadIndex takes into the index what changed since its mark, or else everything.
+// loadIndex indexes what changed since the index's mark, or starts a rebuild if that is unknown.
 func (f *Feed) loadIndex(ctx context.Context) error {
-	ids, told, err := f.UnindexedRecords(ctx)
+	ids, ok, err := f.UnindexedRecords(ctx)
 	if err != nil {
 		return err
 	}
-	if !told {
+	if !ok {
 		f.RebuildIndex()
 		return nil
 	}
-	for batch := range slices.Chunk(ids, indexBatch) {
-		states, gone, err := f.views(batch)
+	for batch := range slices.Chunk(ids, indexBatchSize) {
+		states, gone, err := f.readRecords(batch)
 		if err != nil {
 			return err
 		}
-		f.putDocuments(states, gone)
+		f.indexRecords(states, gone)
 	}
 	return nil
 }
 
-// UnindexedRecords gives the records that changed since the index was marked; false where all may have.
+// UnindexedRecords returns the records that changed since the index's mark, or false if any record may have.
 func (f *Feed) UnindexedRecords(ctx context.Context) ([]record.ID, bool, error) {
-	var note indexNote
-	if f.index.Fresh() || record.Decode([]byte(f.index.Mark()), &note) != nil || note.Version != f.version {
+	var header indexMark
+	if f.index.Fresh() || record.Decode([]byte(f.index.Mark()), &header) != nil || header.Version != f.version {
 		return nil, false, nil
 	}
-	return f.store.Since(ctx, note.Position, sinceMost(note.Records))
+	return f.store.Since(ctx, header.Position, maxIncrementalChanges(header.Records))
 }
 
-// RebuildIndex has the index made anew of all records, in the background: what changes meanwhile is put beside it.
+// RebuildIndex rebuilds the search index from all records in the background. Changes are still indexed meanwhile.
 func (f *Feed) RebuildIndex() {
-	f.indexed.filling.Add(1)
+	f.indexState.rebuilding.Add(1)
 	f.log.Info("the search index is filled anew")
-	f.refills.Go(func() {
+	f.rebuilds.Go(func() {
 		position, _ := f.store.Position()
-		err := f.index.Refill(f.markAt(position), func(put func(...search.Document)) error {
-			batch := make([]search.Document, 0, indexBatch)
+		err := f.index.Refill(f.encodeMark(position), func(put func(...search.Document)) error {
+			batch := make([]search.Document, 0, indexBatchSize)
 			err := f.store.EachView(f.life, func(state *record.State) error {
-				if batch = append(batch, f.desk.Document(state)); len(batch) == indexBatch {
+				if batch = append(batch, f.desk.Document(state)); len(batch) == indexBatchSize {
 					put(batch...)
 					batch = batch[:0]
 				}
@@ -83,8 +84,8 @@ func (f *Feed) RebuildIndex() {
 			return err
 		})
 		if err == nil {
-			f.indexed.filling.Add(-1)
-			// What was searched for meanwhile lacks records, and windows keep what they were answered until something changes.
+			f.indexState.rebuilding.Add(-1)
+			// Searches during the rebuild were incomplete, and the interface keeps results until something changes.
 			f.changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{broadcast.AllKinds}})
 		} else if f.life.Err() == nil {
 			f.log.Error("the search index lacks records until the next start", "error", err)
@@ -92,16 +93,17 @@ func (f *Feed) RebuildIndex() {
 	})
 }
 
-// markAt gives the index's mark for a position.
-func (f *Feed) markAt(position store.Position) string {
-	raw, err := record.Encode(indexNote{f.version, position, f.tables.Len()})
+// encodeMark returns the index mark for a store position.
+func (f *Feed) encodeMark(position store.Position) string {
+	raw, err := record.Encode(indexMark{f.version, position, f.tables.Len()})
 	if err != nil {
-		return "" // it is filled anew at the next start
+		return "" // without a mark, the next start rebuilds the index
 	}
 	return string(raw)
 }
 
-func (f *Feed) putDocuments(states []*record.State, gone []record.ID) {
+// indexRecords adds or updates the documents of states, and removes those of gone.
+func (f *Feed) indexRecords(states []*record.State, gone []record.ID) {
 	documents := make([]search.Document, 0, len(states)+len(gone))
 	for _, state := range states {
 		documents = append(documents, f.desk.Document(state))
@@ -110,46 +112,47 @@ func (f *Feed) putDocuments(states []*record.State, gone []record.ID) {
 		documents = append(documents, search.Document{ID: id, Gone: true})
 	}
 	f.index.Put(documents...)
-	f.indexed.unmarked.Add(int64(len(documents)))
+	f.indexState.unmarked.Add(int64(len(documents)))
 }
 
-// markIndex notes in the index how far it has come, if more than so many documents were put since. It is false where that has to be tried again.
+// markIndex saves the index's position if more than ahead documents were indexed since the last mark. It returns false if it must be
+// called again.
 func (f *Feed) markIndex(ahead int) bool {
-	if int(f.indexed.unmarked.Load()) <= ahead || f.indexed.filling.Load() > 0 {
+	if int(f.indexState.unmarked.Load()) <= ahead || f.indexState.rebuilding.Load() > 0 {
 		return true
 	}
-	position, reached := f.indexed.next.reached(f)
+	position, reached := f.indexState.next.reachedPosition(f)
 	if !reached {
 		return false
 	}
-	f.index.SetMark(f.markAt(position))
-	f.indexed.unmarked.Store(0)
+	f.index.SetMark(f.encodeMark(position))
+	f.indexState.unmarked.Store(0)
 	return true
 }
 
-// FlushIndex waits until the index has all that was put, and its mark, on the disk.
+// FlushIndex waits until all indexed documents and the mark are on disk.
 func (f *Feed) FlushIndex(ctx context.Context) {
-	f.refills.Wait()
+	f.rebuilds.Wait()
 	if err := f.index.Settle(ctx); err != nil {
 		f.log.Warn("a part of the search index is made anew at the next start", "error", err)
 	}
 }
 
-// purgedIndex is the name under which the store keeps how many redactions the search index has followed.
-const purgedIndex = "purged/index"
+// purgedIndexKey is the metadata key of the number of redactions that the search index has followed.
+const purgedIndexKey = "purged/index"
 
 // OpenIndex opens the search index in c.Dir. An index that may still hold erased text is removed first.
 func OpenIndex(ctx context.Context, s *store.Store, c search.Config) (*search.Index, error) {
-	if err := freshIndex(ctx, s, c.Dir); err != nil {
+	if err := removeIndexAfterErasure(ctx, s, c.Dir); err != nil {
 		return nil, err
 	}
 	return search.Open(c)
 }
 
-// freshIndex removes a search index that may still hold words of what was removed for good.
-func freshIndex(ctx context.Context, s *store.Store, folder string) error {
+// removeIndexAfterErasure deletes the search index if something was erased since it was last deleted.
+func removeIndexAfterErasure(ctx context.Context, s *store.Store, folder string) error {
 	count := s.Redactions()
-	if done, err := storewatch.Progress(s, purgedIndex); err != nil || done == count {
+	if done, err := storewatch.Progress(s, purgedIndexKey); err != nil || done == count {
 		return err
 	}
 	if err := os.RemoveAll(folder); err != nil {
@@ -160,5 +163,5 @@ func freshIndex(ctx context.Context, s *store.Store, folder string) error {
 			"The search index may hold what was removed for good and could not be removed. Delete "+folder+" yourself; it is made anew at the next start.",
 		)
 	}
-	return storewatch.SetProgress(ctx, s, purgedIndex, count)
+	return storewatch.SetProgress(ctx, s, purgedIndexKey, count)
 }

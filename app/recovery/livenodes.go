@@ -20,40 +20,42 @@ import (
 	"holdfast/sync/transport"
 )
 
-// NodesAnswer is the code of a recovery that was not begun because other nodes of the cluster still run.
+// NodesAnswer is the error code of a recovery that was refused because other nodes of the cluster are still running.
 const NodesAnswer fault.Code = "nodes_answer"
 
-// answerTime is how long a recovery waits for other nodes to answer.
-const answerTime = 3 * time.Second
+// probeTimeout is how long a recovery waits for other nodes to answer.
+const probeTimeout = 3 * time.Second
 
-// nearbyTime is how long it listens for nodes on the local network: a laptop may have taken the cluster over meanwhile, where nobody knows of it.
-const nearbyTime = 1500 * time.Millisecond
+// discoveryTime is how long a recovery listens on the local network. A laptop may have taken over the cluster at an address that nobody
+// knows.
+const discoveryTime = 1500 * time.Millisecond
 
-// refusals are what a node says to a device that it does not talk to: it is there all the same.
-var refusals = []fault.Code{enrol.DeviceRevoked, enrol.WipeAsked, enrol.CertificateExpired, fault.ClockSkewed}
+// refusalCodes are the errors with which a running node refuses a device.
+var refusalCodes = []fault.Code{enrol.DeviceRevoked, enrol.WipeAsked, enrol.CertificateExpired, fault.ClockSkewed}
 
-// otherNode is a node that takes part as far as this device knows.
-type otherNode struct {
+// candidate is another device that may be a running node.
+type candidate struct {
 	device        record.DeviceID
 	name, address string
 }
 
-// checkLost refuses while other nodes of the cluster answer: they would stand down, and a cluster that has most of its nodes needs no recovery.
-func (r *recovery) checkLost(ctx context.Context, anyway bool) error {
+// checkNoNodeAnswers fails with NodesAnswer if other nodes are running, unless anyway is set. They would have to stand down, and a
+// cluster that has its quorum needs no recovery.
+func (r *recovery) checkNoNodeAnswers(ctx context.Context, anyway bool) error {
 	const op = "program.Recover"
 	if anyway {
 		return nil
 	}
-	book, err := r.book()
+	book, err := r.openBook()
 	if err != nil {
 		return err
 	}
 	former := cluster.FormerNodes(book)
-	others, nodes, own, err := r.nodesThatVote(ctx, former)
+	others, nodes, own, err := r.listCandidates(ctx, former)
 	if err != nil {
 		return err
 	}
-	names := r.answering(ctx, others, nodes, former)
+	names := r.runningNodes(ctx, others, nodes, former)
 	if len(names) == 0 {
 		return nil
 	}
@@ -79,20 +81,20 @@ func (r *recovery) checkLost(ctx context.Context, anyway bool) error {
 	)
 }
 
-// othersAsked is how many devices are asked at most.
-const othersAsked = 500
+// maxProbedDevices limits how many devices are probed.
+const maxProbedDevices = 500
 
-// nodesThatVote gives the other devices that are neither shut out nor left behind by an earlier recovery, nodes first: a desktop may have become one since.
-// nodes is how many are known as such, and own whether this device is one.
-func (r *recovery) nodesThatVote(ctx context.Context, former map[record.DeviceID]bool) (others []otherNode, nodes int, own bool, err error) {
-	var desktops []otherNode
+// listCandidates returns the other devices that are neither revoked nor left behind. Nodes come first; desktops follow because they may
+// have become nodes since. nodes counts the known nodes, and own reports whether this device is one.
+func (r *recovery) listCandidates(ctx context.Context, former map[record.DeviceID]bool) (others []candidate, nodes int, own bool, err error) {
+	var desktops []candidate
 	err = r.store.EachView(ctx, func(state *record.State) error {
 		device := record.DeviceID(state.ID)
 		if state.Kind != identity.Device || len(state.Shown(identity.FieldRevoked)) > 0 || former[device] {
 			return nil
 		}
 		node := state.Shown(identity.FieldRole).AsText() == identity.RoleNode
-		one := otherNode{device, state.Shown(identity.FieldTitle).AsText(), state.Shown(identity.FieldAddress).AsText()}
+		one := candidate{device, state.Shown(identity.FieldTitle).AsText(), state.Shown(identity.FieldAddress).AsText()}
 		switch {
 		case device == r.folder.Device.ID():
 			own = node
@@ -105,19 +107,19 @@ func (r *recovery) nodesThatVote(ctx context.Context, former map[record.DeviceID
 	})
 	nodes = len(others)
 	others = append(others, desktops...)
-	return others[:min(len(others), othersAsked)], nodes, own, err
+	return others[:min(len(others), maxProbedDevices)], nodes, own, err
 }
 
-// answering gives the names of those that are nodes now and answer: where the others were last, which may be one that took the place of a lost one, and nearby.
-// The first known of the others are known to be nodes.
-func (r *recovery) answering(ctx context.Context, others []otherNode, known int, former map[record.DeviceID]bool) []string {
-	ctx, cancel := context.WithTimeout(ctx, answerTime)
+// runningNodes returns the names of the nodes that answer at the candidates' last addresses or on the local network. A replacement may
+// answer at a lost node's address. The first known candidates are known to be nodes.
+func (r *recovery) runningNodes(ctx context.Context, others []candidate, known int, former map[record.DeviceID]bool) []string {
+	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
 	dialer := &transport.Dialer{Credentials: r.trust, Wall: r.folder.Wall, Entries: cluster.EntryFormat()}
 	var mu sync.Mutex
 	names := map[string]bool{}
 	ask := func(address, name string, node bool) {
-		if name = r.answers(ctx, dialer, address, name, node, former); name != "" {
+		if name = r.probeNode(ctx, dialer, address, name, node, former); name != "" {
 			mu.Lock()
 			names[name] = true
 			mu.Unlock()
@@ -127,19 +129,19 @@ func (r *recovery) answering(ctx context.Context, others []otherNode, known int,
 	for i, other := range others {
 		asking.Go(func() { ask(other.address, other.name, i < known) })
 	}
-	for _, address := range r.nearby(ctx) {
+	for _, address := range r.discoverAddresses(ctx) {
 		asking.Go(func() { ask(address, "", false) })
 	}
 	asking.Wait()
 	return slices.Sorted(maps.Keys(names))
 }
 
-// answers gives the name of the node that answers at an address; "" when none does. One that refuses to talk is there too, if a node is known to be at the
-// address.
-func (r *recovery) answers(ctx context.Context, dialer *transport.Dialer, address, name string, node bool, former map[record.DeviceID]bool) string {
+// probeNode returns the name of the node that answers at an address, or "". A refusal counts as an answer if a node is known to be at
+// the address.
+func (r *recovery) probeNode(ctx context.Context, dialer *transport.Dialer, address, name string, node bool, former map[record.DeviceID]bool) string {
 	conn, err := dialer.Dial(ctx, address, transport.Session, record.DeviceID{})
 	if err != nil {
-		if node && slices.Contains(refusals, fault.CodeOf(err)) {
+		if node && slices.Contains(refusalCodes, fault.CodeOf(err)) {
 			return cmp.Or(name, address)
 		}
 		return ""
@@ -152,8 +154,9 @@ func (r *recovery) answers(ctx context.Context, dialer *transport.Dialer, addres
 	return cmp.Or(peer.Name, address)
 }
 
-// nearby gives the addresses at which devices of the cluster announce themselves on the local network; none where the settings say not to look.
-func (r *recovery) nearby(ctx context.Context) []string {
+// discoverAddresses returns the addresses at which devices of the cluster announce themselves on the local network, or nil if the
+// settings turn discovery off.
+func (r *recovery) discoverAddresses(ctx context.Context) []string {
 	settings, err := prefs.Open(r.config.SettingsFile)
 	if err != nil || !settings.Get().Nearby {
 		return nil
@@ -173,7 +176,7 @@ func (r *recovery) nearby(ctx context.Context) []string {
 		}
 	}
 	slices.Sort(sites)
-	found := make(chan string, othersAsked)
+	found := make(chan string, maxProbedDevices)
 	around, err := discovery.New(discovery.Config{
 		Authority: r.trust.Membership().Authority, Sites: slices.Compact(sites), Random: r.folder.Random, Log: r.folder.Log,
 		Interfaces: func() ([]discovery.Interface, error) { return interfaces, nil },
@@ -188,7 +191,7 @@ func (r *recovery) nearby(ctx context.Context) []string {
 		return nil
 	}
 	around.Look(true)
-	ctx, cancel := context.WithTimeout(ctx, nearbyTime)
+	ctx, cancel := context.WithTimeout(ctx, discoveryTime)
 	defer cancel()
 	<-ctx.Done()
 	if err := around.Close(); err != nil {

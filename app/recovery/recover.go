@@ -16,85 +16,86 @@ import (
 	"holdfast/sync/node"
 )
 
-// Recovered says what a recovery has begun.
+// Recovered is the result of Recover or Restore.
 type Recovered struct {
 	Cluster    string           `json:"cluster"`
 	Generation string           `json:"generation"`
 	Spaces     []RecoveredSpace `json:"spaces"`
-	Pending    int              `json:"pending"`  // edits on this device that will be agreed anew
-	Salvaged   int              `json:"salvaged"` // entries out of the log of the lost group
+	Pending    int              `json:"pending"`  // tentative edits on this device, which will be decided again
+	Salvaged   int              `json:"salvaged"` // entries applied from the lost cluster's Raft log
 	Former     int              `json:"former"`   // nodes that are left behind
 	// Recovery is the recovery code of a folder that a restore encrypted; it is shown once.
 	Recovery string `json:"recovery,omitempty"`
 }
 
-// RecoveredSpace is where a space goes on.
+// RecoveredSpace is the commit from which a space continues.
 type RecoveredSpace struct {
 	Space  string `json:"space"`
 	Commit uint64 `json:"commit"`
 	Digest string `json:"digest"`
 }
 
-// recovery is one call of Recover.
+// recovery holds the state of one call of Recover or Restore.
 type recovery struct {
-	config     Config
-	folder     *datafolder.Folder
-	store      *store.Store
-	membership *enrol.Membership
-	trust      *enrol.Credentials
-	authority  *enrol.Authority
-	done       Recovered
-	agreed     map[record.Space]record.Frontier // where the store stood before anything was taken from the log
+	config        Config
+	folder        *datafolder.Folder
+	store         *store.Store
+	membership    *enrol.Membership
+	trust         *enrol.Credentials
+	authority     *enrol.Authority
+	result        Recovered
+	beforeSalvage map[record.Space]record.Frontier // where the store stood before the Raft log was salvaged
 }
 
 func newRecovery(c Config) *recovery {
 	return &recovery{config: c, folder: &c.Folder}
 }
 
-// Recovering says how a cluster is recovered.
-type Recovering struct {
-	// Key is the cluster's recovery key; only a node of a cluster that never had one does without.
+// RecoverOptions are the options of Recover.
+type RecoverOptions struct {
+	// Key is the cluster's recovery key. Only a node of a cluster that never had one can do without.
 	Key string
-	// Incomplete lets a folder be taken whose damaged database was rebuilt and which may lack what others hold.
+	// Incomplete accepts a folder whose damaged database was rebuilt and may lack data that other devices hold.
 	Incomplete bool
-	// Anyway begins the cluster anew although other nodes answer.
+	// Anyway recovers even though other nodes answer.
 	Anyway bool
 }
 
-// DataIncomplete is the code of a recovery that was not begun because the folder's database was rebuilt, so that other devices may hold more.
+// DataIncomplete is the error code of a recovery that was refused because the folder's database was rebuilt, so other devices may hold
+// more.
 const DataIncomplete fault.Code = "data_incomplete"
 
-// Recover makes the device of a data folder on which no Holdfast runs the first node of the cluster in a new generation, with all that it holds. It can be
-// repeated after a failure. Faults: fault.InUse, fault.NotFound (no cluster here, or nothing to open the authority in), DataIncomplete, NodesAnswer,
-// enrol.NotARecoveryKey, enrol.RecoveryKeyWrong.
-func Recover(ctx context.Context, c Config, how Recovering) (Recovered, error) {
+// Recover makes the device of a data folder the first node of a new generation of its cluster, with all the data that it holds. No
+// program may be running on the folder. It can be repeated after a failure. Faults: fault.InUse, fault.NotFound (no cluster here, or no
+// way to open its authority), DataIncomplete, NodesAnswer, enrol.NotARecoveryKey, enrol.RecoveryKeyWrong.
+func Recover(ctx context.Context, c Config, options RecoverOptions) (Recovered, error) {
 	if err := c.complete("program.Recover"); err != nil {
 		return Recovered{}, err
 	}
-	return newRecovery(c).recover(ctx, how)
+	return newRecovery(c).recover(ctx, options)
 }
 
-func (r *recovery) recover(ctx context.Context, how Recovering) (Recovered, error) {
-	if err := r.open(ctx); err != nil {
+func (r *recovery) recover(ctx context.Context, options RecoverOptions) (Recovered, error) {
+	if err := r.openFolder(ctx); err != nil {
 		return Recovered{}, err
 	}
-	err := r.checkComplete(how)
+	err := r.checkComplete(options)
 	if err == nil {
-		err = r.checkLost(ctx, how.Anyway)
+		err = r.checkNoNodeAnswers(ctx, options.Anyway)
 	}
 	if err == nil {
-		err = r.run(ctx, how.Key)
+		err = r.refound(ctx, options.Key)
 	}
 	if err == nil {
-		err = r.store.Completed(ctx) // it is what the cluster goes on from
+		err = r.store.Completed(ctx) // the cluster continues from this data, so it is complete by definition
 	}
-	return r.done, errors.Join(err, r.store.Close())
+	return r.result, errors.Join(err, r.store.Close())
 }
 
-// checkComplete refuses a replica that may lack what others hold, unless the person knows.
-func (r *recovery) checkComplete(how Recovering) error {
+// checkComplete refuses a replica that may lack data, unless the options accept that.
+func (r *recovery) checkComplete(options RecoverOptions) error {
 	aside, err := r.store.Incomplete()
-	if err != nil || aside == "" || how.Incomplete {
+	if err != nil || aside == "" || options.Incomplete {
 		return err
 	}
 	return fault.Newf(
@@ -106,7 +107,8 @@ func (r *recovery) checkComplete(how Recovering) error {
 	)
 }
 
-func (r *recovery) open(ctx context.Context) error {
+// openFolder unlocks the folder and opens its credentials and its store.
+func (r *recovery) openFolder(ctx context.Context) error {
 	p := r.folder
 	var err error
 	if r.membership, err = enrol.LoadMembership(p.Path("device", "membership.json")); err != nil {
@@ -128,18 +130,19 @@ func (r *recovery) open(ctx context.Context) error {
 	return datafolder.ExplainWrongKey(err)
 }
 
-func (r *recovery) run(ctx context.Context, key string) error {
+// refound carries out the recovery on the open store, up to the point where the next start founds the new Raft cluster.
+func (r *recovery) refound(ctx context.Context, key string) error {
 	if err := r.openAuthority(key); err != nil {
 		return err
 	}
 	if err := r.store.AbandonImports(ctx); err != nil {
 		return err
 	}
-	if err := r.salvage(ctx); err != nil {
+	if err := r.salvageRaftLog(ctx); err != nil {
 		return err
 	}
 	r.config.AfterStep("salvaged")
-	number, err := r.begin(ctx)
+	number, err := r.beginGeneration(ctx)
 	if err != nil {
 		return err
 	}
@@ -151,10 +154,11 @@ func (r *recovery) run(ctx context.Context, key string) error {
 		return err
 	}
 	r.config.AfterStep("log put aside")
-	return r.takePlace(number)
+	return r.markAsFounder(number)
 }
 
-// openAuthority gets the key that signs for the cluster.
+// openAuthority obtains the key that signs for the cluster: with the recovery key, or from this node's folder if the cluster never had
+// one.
 func (r *recovery) openAuthority(key string) error {
 	const op = "program.Recover"
 	p := r.folder
@@ -198,14 +202,14 @@ func fingerprintOf(m *enrol.Membership) enrol.Fingerprint {
 	return trust.Fingerprint()
 }
 
-// salvage takes what is on its way in the log of a node. A log that cannot be read has nothing to give.
-func (r *recovery) salvage(ctx context.Context) error {
-	r.agreed = map[record.Space]record.Frontier{}
+// salvageRaftLog applies the entries of a node's Raft log that have not reached the store. A missing or unreadable log is no error.
+func (r *recovery) salvageRaftLog(ctx context.Context) error {
+	r.beforeSalvage = map[record.Space]record.Frontier{}
 	for _, f := range r.store.Frontiers() {
-		r.agreed[f.Space] = f
+		r.beforeSalvage[f.Space] = f
 	}
 	applied, err := node.Salvage(ctx, r.folder.Path("raft"), r.folder.Key, r.store)
-	r.done.Salvaged = applied
+	r.result.Salvaged = applied
 	if fault.Is(err, fault.NotFound) {
 		return nil
 	}
@@ -216,43 +220,43 @@ func (r *recovery) salvage(ctx context.Context) error {
 	return err
 }
 
-// begin signs and keeps the statement of the new generation.
-func (r *recovery) begin(ctx context.Context) (uint64, error) {
-	book, err := r.book()
+// beginGeneration signs and saves the statement of the new generation, and returns its number.
+func (r *recovery) beginGeneration(ctx context.Context) (uint64, error) {
+	book, err := r.openBook()
 	if err != nil {
 		return 0, err
 	}
 	next := cluster.NewGeneration{
 		Folder: r.folder, Store: r.store, Cluster: r.membership.Cluster.String(), Authority: r.authority,
-		Salvaged: r.done.Salvaged > 0, Before: r.agreed,
+		Salvaged: r.result.Salvaged > 0, Before: r.beforeSalvage,
 	}
 	signed, err := next.Sign(ctx, book, nil)
 	if err != nil {
 		return 0, err
 	}
 	for _, f := range signed.Frontiers {
-		r.done.Spaces = append(r.done.Spaces, RecoveredSpace{string(f.Space), f.Commit, f.Digest.String()})
+		r.result.Spaces = append(r.result.Spaces, RecoveredSpace{string(f.Space), f.Commit, f.Digest.String()})
 	}
-	r.done.Cluster, r.done.Generation, r.done.Former = r.membership.ClusterName, generation.Name(signed.Number), signed.LeftBehind
-	r.done.Pending = r.store.PendingCount()
+	r.result.Cluster, r.result.Generation, r.result.Former = r.membership.ClusterName, generation.Name(signed.Number), signed.LeftBehind
+	r.result.Pending = r.store.PendingCount()
 	r.membership.Recovery = signed.Statement
 	return signed.Number, book.Learn(ctx, [][]byte{signed.Statement})
 }
 
-func (r *recovery) book() (*generation.Book, error) {
+func (r *recovery) openBook() (*generation.Book, error) {
 	return generation.OpenBook(r.store, r.membership.Cluster.String(), r.trust.VerifyStatement, nil)
 }
 
-// learn keeps what a backup knows of earlier recoveries.
-func (r *recovery) learn(ctx context.Context, statements [][]byte) error {
-	book, err := r.book()
+// learnRecoveries saves the statements of earlier recoveries that a backup contains.
+func (r *recovery) learnRecoveries(ctx context.Context, statements [][]byte) error {
+	book, err := r.openBook()
 	if err != nil {
 		return err
 	}
 	return book.Learn(ctx, statements)
 }
 
-// becomeNode gives this device the certificate of a node, and the authority.
+// becomeNode saves a node's certificate and the cluster's authority on this device.
 func (r *recovery) becomeNode() error {
 	p := r.folder
 	identity := r.trust.Identity()
@@ -273,8 +277,8 @@ func (r *recovery) becomeNode() error {
 	return nil
 }
 
-// takePlace makes the next start found the new group.
-func (r *recovery) takePlace(number uint64) error {
+// markAsFounder makes the next start found the Raft cluster of the given generation.
+func (r *recovery) markAsFounder(number uint64) error {
 	at, err := r.folder.LoadPlace()
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		r.folder.Log.Warn("where this device listened is not known any more", "error", err)

@@ -23,52 +23,53 @@ import (
 	"holdfast/sync/generation"
 )
 
-// Rejoined says what came of a node's return.
+// Rejoined is the result of Rejoin.
 type Rejoined struct {
 	Cluster    string `json:"cluster"`
 	Generation string `json:"generation"`
 	Aside      string `json:"aside"`              // the folder with everything that the node held before
-	Files      int    `json:"files"`              // attached files that were taken along
+	Files      int    `json:"files"`              // attachments copied from that folder
 	Recovery   string `json:"recovery,omitempty"` // of the new folder, where the old one was encrypted; it is shown once
 }
 
-// RejoinFile lies in a data folder while its node joins again, so that an interrupted return is gone on with.
+// RejoinFile exists in a data folder while its node rejoins, so that an interrupted rejoin can be resumed.
 const RejoinFile = "rejoin.json"
 
-// FolderAsidePrefix begins the name of the folder that everything goes to which a node held before it joined again.
+// FolderAsidePrefix starts the name of the folder that receives everything a node held before it rejoined.
 const FolderAsidePrefix = "before-"
 
-// rejoinMark is its content.
-type rejoinMark struct {
-	Aside string `json:"aside"` // the folder, inside the data folder, that what was there goes to
-	Moved bool   `json:"moved"` // all of it has gone there
-	Named string `json:"named"` // what the node is called
+// rejoinProgress is the content of RejoinFile.
+type rejoinProgress struct {
+	Aside string `json:"aside"` // the folder inside the data folder that receives the old content
+	Moved bool   `json:"moved"` // all of the old content has been moved
+	Named string `json:"named"` // the node's name
 }
 
-// rejoining is one call of Rejoin.
-type rejoining struct {
-	config Config
-	folder *datafolder.Folder // stays locked
-	invite string
-	told   func(sentence string)
-	mark   rejoinMark
-	done   Rejoined
+// rejoiner holds the state of one call of Rejoin.
+type rejoiner struct {
+	config   Config
+	folder   *datafolder.Folder // stays locked
+	invite   string
+	report   func(sentence string)
+	progress rejoinProgress
+	result   Rejoined
 }
 
-// Rejoin lets a node join again with an invite for a node: one that a recovery of its cluster left behind, or whose data is damaged. First it waits until a
-// node of the cluster holds everything that only this one had; told hears how that stands. Then all that it held is set aside in its data folder, which nothing
-// is ever removed from, and it joins as a new device with an empty store. When ctx ends before that, nothing has changed. It can be repeated after a failure.
-// Faults: fault.InUse, fault.Invalid (an invite for something else), fault.Conflict (this is no node that was left behind), those of joining.
+// Rejoin enrols a node again that a recovery left behind or whose data is damaged, using an invite for a node. It first waits until a
+// node of the cluster holds everything that only this one had, and calls report with the progress; if ctx ends before that, nothing has
+// changed. It then sets the old content aside inside the data folder, deleting nothing, and joins as a new device with an empty store.
+// It can be repeated after a failure. Faults: fault.InUse, fault.Invalid (not an invite for a node), fault.Conflict (this node was not
+// left behind), and those of joining.
 func Rejoin(ctx context.Context, c Config, invite string, told func(sentence string)) (Rejoined, error) {
 	if err := c.complete("program.Rejoin"); err != nil {
 		return Rejoined{}, err
 	}
-	r := &rejoining{config: c, folder: &c.Folder, invite: invite, told: told}
+	r := &rejoiner{config: c, folder: &c.Folder, invite: invite, report: told}
 	err := r.run(ctx)
-	return r.done, err
+	return r.result, err
 }
 
-func (r *rejoining) run(ctx context.Context) error {
+func (r *rejoiner) run(ctx context.Context) error {
 	parsed, err := enrol.ParseInvite(r.invite)
 	if err != nil {
 		return err
@@ -78,13 +79,13 @@ func (r *rejoining) run(ctx context.Context) error {
 	}
 	raw, err := os.ReadFile(r.folder.Path(RejoinFile))
 	if err == nil {
-		err = json.Unmarshal(raw, &r.mark)
+		err = json.Unmarshal(raw, &r.progress)
 	}
 	if errors.Is(err, fs.ErrNotExist) {
 		err = r.handOver(ctx, parsed)
 	}
 	if err == nil {
-		err = r.setAside()
+		err = r.moveContentAside()
 	}
 	if err != nil {
 		return err
@@ -92,8 +93,8 @@ func (r *rejoining) run(ctx context.Context) error {
 	return r.join(ctx)
 }
 
-// handOver opens the node as it is, waits until everything of it is in the recovered cluster, and decides where it is set aside.
-func (r *rejoining) handOver(ctx context.Context, invite enrol.Invite) error {
+// handOver starts the old node, waits until the cluster holds all of its data, and chooses the folder for the old content.
+func (r *rejoiner) handOver(ctx context.Context, invite enrol.Invite) error {
 	const op = "program.Rejoin"
 	p, err := r.config.StartNode(ctx, r.config.Listen)
 	if fault.Is(err, fault.InUse) {
@@ -102,28 +103,30 @@ func (r *rejoining) handOver(ctx context.Context, invite enrol.Invite) error {
 	if err != nil {
 		return err
 	}
-	if err := r.awaitHandedOver(ctx, p, invite); err != nil {
-		return closedAfter(p, err)
+	if err := r.awaitHandover(ctx, p, invite); err != nil {
+		return closeWithError(p, err)
 	}
 	replica := p.Cluster().Replica()
 	if row, known := replica.Tables.Row(record.ID(replica.Trust.Device().ID())); known {
-		r.mark.Named = row.Title
+		r.progress.Named = row.Title
 	}
-	if err := errors.Join(p.Close(), upgrade.Drop(r.folder.Dir)); err != nil { // the copy is of the device that it was
+	if err := errors.Join(p.Close(), upgrade.Drop(r.folder.Dir)); err != nil { // the pre-upgrade copy belongs to the old device
 		return err
 	}
-	r.mark.Aside = FolderAsidePrefix + r.folder.Wall().UTC().Format("20060102T150405.000")
-	return r.remember()
+	r.progress.Aside = FolderAsidePrefix + r.folder.Wall().UTC().Format("20060102T150405.000")
+	return r.saveProgress()
 }
 
-func closedAfter(p Program, err error) error { return errors.Join(err, p.Close()) }
+// closeWithError closes p and returns err joined with the result.
+func closeWithError(p Program, err error) error { return errors.Join(err, p.Close()) }
 
-func (r *rejoining) awaitHandedOver(ctx context.Context, p Program, invite enrol.Invite) error {
+// awaitHandover waits until the old node's data may be set aside. It fails if the device has no reason to rejoin.
+func (r *rejoiner) awaitHandover(ctx context.Context, p Program, invite enrol.Invite) error {
 	const op = "program.Rejoin"
 	changes := p.Changes(ctx)
-	again := time.NewTicker(callTick)
+	again := time.NewTicker(redialInterval)
 	defer again.Stop()
-	said, call, belonged, damaged := "", true, false, false
+	lastMessage, call, belonged, damaged := "", true, false, false
 	for {
 		s := cluster.Handover{Service: p.Cluster()}
 		switch {
@@ -135,12 +138,12 @@ func (r *rejoining) awaitHandedOver(ctx context.Context, p Program, invite enrol
 			return fault.New(fault.Conflict, op, "This device is a desktop. A recovery leaves no desktop behind: start Holdfast, and it goes on by itself.")
 		case s.IsComplete():
 			return nil
-		case s.Status().ShutOut: // nobody takes anything from it any more
-			r.told("This node was taken out of the group. What it holds stays in its folder.")
+		case s.Status().ShutOut: // no peer accepts its data any more
+			r.report("This node was taken out of the group. What it holds stays in its folder.")
 			return nil
 		}
 		if damaged = damaged || s.IsDamaged(); damaged &&
-			s.IsCovered() { // it may have healed itself meanwhile; whoever asks for a new beginning gets one
+			s.IsCovered() { // even if it has repaired itself meanwhile, the user asked for a fresh start
 			return nil
 		}
 		if belongs := call && !damaged && s.IsInSyncWith(invite.Addresses); belongs && belonged {
@@ -157,9 +160,9 @@ func (r *rejoining) awaitHandedOver(ctx context.Context, p Program, invite enrol
 				r.folder.Log.Info("nobody answered at the addresses of the invite", "error", err)
 			}
 		}
-		if now := s.Progress(); now != said {
-			said = now
-			r.told(now)
+		if now := s.Progress(); now != lastMessage {
+			lastMessage = now
+			r.report(now)
 		}
 		call = false
 		select {
@@ -177,19 +180,19 @@ func (r *rejoining) awaitHandedOver(ctx context.Context, p Program, invite enrol
 	}
 }
 
-// callTick is how often a node that joins again looks for the recovered cluster at the addresses of its invite: its own may lead nowhere any more.
-const callTick = 2 * time.Second
+// redialInterval is how often a rejoining node dials the addresses of its invite. Those that it knows itself may be dead.
+const redialInterval = 2 * time.Second
 
-// CheckRejoinFinished refuses the folder of a node that was interrupted as it joined again: whoever began anew in it would be in the way of what is still to be set
-// aside.
+// CheckRejoinFinished fails with fault.Conflict if a rejoin in the folder was interrupted. A new site there would get in the way of
+// what must still be set aside.
 func CheckRejoinFinished(folder string) error {
 	raw, err := os.ReadFile(filepath.Join(folder, RejoinFile))
 	if err != nil {
-		return nil // there is none, or the folder cannot be used at all, which is told next
+		return nil // there is no rejoin, or the folder is unusable, which the caller finds out next
 	}
-	var mark rejoinMark
+	var mark rejoinProgress
 	if _, err := os.Stat(filepath.Join(folder, "device", "membership.json")); err == nil && json.Unmarshal(raw, &mark) == nil && mark.Moved {
-		return nil // what is left to do does not keep it from working
+		return nil // the remaining steps do not prevent the node from working
 	}
 	return fault.New(
 		fault.Conflict,
@@ -198,20 +201,21 @@ func CheckRejoinFinished(folder string) error {
 	)
 }
 
-func (r *rejoining) remember() error {
-	raw, err := json.Marshal(r.mark)
+func (r *rejoiner) saveProgress() error {
+	raw, err := json.Marshal(r.progress)
 	if err != nil {
 		return err
 	}
 	return diskfile.Replace(r.folder.Path(RejoinFile), raw, 0o600)
 }
 
-// setAside moves everything but this device's settings into one folder below the data folder: renames on one disk, the identity first.
-func (r *rejoining) setAside() error {
+// moveContentAside moves everything except the settings into one subfolder of the data folder. It only renames, and starts with the
+// device's identity.
+func (r *rejoiner) moveContentAside() error {
 	const op = "program.Rejoin"
-	aside := r.folder.Path(r.mark.Aside)
-	r.done.Aside = aside
-	if r.mark.Moved {
+	aside := r.folder.Path(r.progress.Aside)
+	r.result.Aside = aside
+	if r.progress.Moved {
 		return nil
 	}
 	failed := func(err error) error {
@@ -241,49 +245,49 @@ func (r *rejoining) setAside() error {
 		}
 		r.config.AfterStep(name + " set aside")
 	}
-	r.mark.Moved = true
+	r.progress.Moved = true
 	err = errors.Join(diskfile.SyncFolder(aside), diskfile.SyncFolder(r.folder.Dir))
 	if err == nil {
-		err = r.remember()
+		err = r.saveProgress()
 	}
 	return err
 }
 
-// join enrols this computer as a new device and takes along the files that are here already.
-func (r *rejoining) join(ctx context.Context) error {
+// join enrols this computer as a new device, copies the old attachments and revokes the old device.
+func (r *rejoiner) join(ctx context.Context) error {
 	r.config.AfterStep("set aside")
 	listen := r.config.Listen
 	if listen == "" || listen == cluster.DefaultListen {
-		listen = r.listened()
+		listen = r.formerListenAddress()
 	}
 	p, err := r.config.StartNode(ctx, listen)
 	if err != nil {
 		return err
 	}
 	if p.Cluster() == nil {
-		locked, err := vault.Exists(r.done.Aside)
+		locked, err := vault.Exists(r.result.Aside)
 		if err == nil {
-			r.done.Recovery, err = p.Join(ctx, api.Joining{Invite: r.invite, Device: r.mark.Named, Encrypt: locked})
+			r.result.Recovery, err = p.Join(ctx, api.Joining{Invite: r.invite, Device: r.progress.Named, Encrypt: locked})
 		}
 		if err != nil {
-			return closedAfter(p, err)
+			return closeWithError(p, err)
 		}
 	}
 	r.config.AfterStep("joined")
 	s := p.Cluster()
-	r.done.Cluster, r.done.Generation = s.Replica().Trust.Membership().ClusterName, generation.Name(s.Replica().Book.Generation())
+	r.result.Cluster, r.result.Generation = s.Replica().Trust.Membership().ClusterName, generation.Name(s.Replica().Book.Generation())
 	before := r.formerFolder()
 	if err = before.Unlock(before.Keys); err == nil {
 		err = before.LoadDevice()
 	}
 	if err == nil {
-		err = r.takeFiles(ctx, before, s.Replica().Store)
+		err = r.copyAttachments(ctx, before, s.Replica().Store)
 	}
 	if err == nil {
 		r.config.AfterStep("files taken along")
-		err = r.retire(ctx, s.Replica(), before.Device.ID())
+		err = r.revokeFormerDevice(ctx, s.Replica(), before.Device.ID())
 	}
-	if err = closedAfter(p, err); err != nil {
+	if err = closeWithError(p, err); err != nil {
 		return err
 	}
 	r.config.AfterStep("retired")
@@ -291,14 +295,14 @@ func (r *rejoining) join(ctx context.Context) error {
 }
 
 // formerFolder returns what was set aside as a data folder of its own, still locked.
-func (r *rejoining) formerFolder() *datafolder.Folder {
+func (r *rejoiner) formerFolder() *datafolder.Folder {
 	former := *r.folder
-	former.Dir = r.done.Aside
+	former.Dir = r.result.Aside
 	return &former
 }
 
-// listened gives the address that the node had, so that others find it again.
-func (r *rejoining) listened() string {
+// formerListenAddress returns the address that the node had, so that peers find it again.
+func (r *rejoiner) formerListenAddress() string {
 	at, err := r.formerFolder().LoadPlace()
 	if err != nil || at.Listen == "" {
 		return cluster.DefaultListen
@@ -306,8 +310,8 @@ func (r *rejoining) listened() string {
 	return at.Listen
 }
 
-// takeFiles copies the attached files out of this data folder, which was set aside and is unlocked: they need not travel again.
-func (r *rejoining) takeFiles(ctx context.Context, p *datafolder.Folder, into *store.Store) (err error) {
+// copyAttachments copies the attachments of the old, unlocked folder into the new store, which saves downloading them.
+func (r *rejoiner) copyAttachments(ctx context.Context, p *datafolder.Folder, into *store.Store) (err error) {
 	from, err := store.Open(ctx, p.StoreConfig(r.config.Kinds))
 	if err != nil {
 		return datafolder.ExplainWrongKey(err)
@@ -327,9 +331,9 @@ func (r *rejoining) takeFiles(ctx context.Context, p *datafolder.Folder, into *s
 		defer file.Close()
 		_, _, err = into.Blobs().Put(ctx, file)
 		if fault.Is(err, fault.Forbidden) {
-			return nil // the cluster has removed it for good since
+			return nil // it has been erased since
 		}
-		r.done.Files++
+		r.result.Files++
 		return err
 	})
 }

@@ -20,61 +20,61 @@ import (
 	"holdfast/sync/enrol"
 )
 
-// Restoring says how a backup is restored.
-type Restoring struct {
+// RestoreOptions are the options of Restore.
+type RestoreOptions struct {
 	File    string
-	Key     string // the recovery key of the time of the backup
-	Device  string // what the new device is called; the computer's name when empty
-	Anyway  bool   // although other nodes answer
-	Encrypt bool   // the folder, with the keyring or the passphrase of the configuration's keys
+	Key     string // the recovery key that was valid when the backup was made
+	Device  string // the new device's name; the computer's name when empty
+	Anyway  bool   // restores even though other nodes answer
+	Encrypt bool   // encrypts the folder with the keyring or passphrase in Folder.Keys
 }
 
-// Restore makes a new device of a backup in an empty data folder: the first node of the cluster in a new generation, as Recover does. Faults: those of
-// backup.Restore, of Recover and of the vault; fault.Conflict (the folder is not empty).
-func Restore(ctx context.Context, c Config, how Restoring) (Recovered, error) {
+// Restore creates a new device from a backup in an empty data folder, and makes it the first node of a new generation, as Recover does.
+// Faults: those of backup.Restore, Recover and the vault; fault.Conflict (the folder is not empty).
+func Restore(ctx context.Context, c Config, options RestoreOptions) (Recovered, error) {
 	if err := c.complete("program.Restore"); err != nil {
 		return Recovered{}, err
 	}
-	return newRecovery(c).restore(ctx, how)
+	return newRecovery(c).restore(ctx, options)
 }
 
-// unrestored lies in a folder while a restore is under way: whoever finds it knows that the folder holds nothing that is not in the backup.
-const unrestored = "restore-unfinished"
+// restoreMarker is a file that exists while a restore is unfinished. A folder that has it holds nothing that is not in the backup.
+const restoreMarker = "restore-unfinished"
 
-func (r *recovery) restore(ctx context.Context, how Restoring) (Recovered, error) {
-	key, err := enrol.ParseRecoveryKey(how.Key)
+func (r *recovery) restore(ctx context.Context, options RestoreOptions) (Recovered, error) {
+	key, err := enrol.ParseRecoveryKey(options.Key)
 	if err != nil {
 		return Recovered{}, err
 	}
-	if how.Device, err = cluster.ParseDeviceName(how.Device); err != nil {
+	if options.Device, err = cluster.ParseDeviceName(options.Device); err != nil {
 		return Recovered{}, err
 	}
-	if err := r.emptyFolder(); err != nil {
+	if err := r.prepareFolder(); err != nil {
 		return Recovered{}, err
 	}
 	r.config.AfterStep("folder made")
-	if err := r.fill(ctx, how, key); err != nil {
-		// What was filled in so far is no data folder that could be gone on with.
+	if err := r.loadBackup(ctx, options, key); err != nil {
+		// A partly filled folder is of no use.
 		return Recovered{}, errors.Join(err, os.RemoveAll(r.folder.Dir))
 	}
 	r.config.AfterStep("filled")
-	if err := errors.Join(r.run(ctx, how.Key), r.store.Close()); err != nil {
-		return r.done, err
+	if err := errors.Join(r.refound(ctx, options.Key), r.store.Close()); err != nil {
+		return r.result, err
 	}
 	r.config.AfterStep("recovered")
-	if err := os.Remove(r.folder.Path(unrestored)); err != nil {
-		return r.done, fault.Wrap(
+	if err := os.Remove(r.folder.Path(restoreMarker)); err != nil {
+		return r.result, fault.Wrap(
 			err,
 			diskfile.Code(err),
 			"program.Restore",
-			"The file "+unrestored+" in the data folder cannot be removed. The restore is done: remove it yourself, then start Holdfast.",
+			"The file "+restoreMarker+" in the data folder cannot be removed. The restore is done: remove it yourself, then start Holdfast.",
 		)
 	}
-	return r.done, diskfile.SyncFolder(r.folder.Dir)
+	return r.result, diskfile.SyncFolder(r.folder.Dir)
 }
 
-// neverUsed reports whether nothing but a new device's key lies in a data folder, as after a start on it that came to nothing.
-func neverUsed(folder string) bool {
+// isUnused reports whether a data folder holds only a new device's key, as after a start that never set up a site.
+func isUnused(folder string) bool {
 	parts, err := os.ReadDir(folder)
 	if err != nil || len(parts) != 1 || parts[0].Name() != "device" {
 		return false
@@ -83,18 +83,18 @@ func neverUsed(folder string) bool {
 	return err == nil && !slices.ContainsFunc(kept, func(file fs.DirEntry) bool { return !strings.HasPrefix(file.Name(), "key") })
 }
 
-// emptyFolder makes the folder, or empties it of what an interrupted restore left.
-func (r *recovery) emptyFolder() error {
+// prepareFolder creates the folder, or clears what an interrupted restore left, and marks the restore as unfinished.
+func (r *recovery) prepareFolder() error {
 	const op = "program.Restore"
 	p := r.folder
 	left, err := os.ReadDir(p.Dir)
 	if err == nil && len(left) > 0 {
-		if _, err := os.Stat(p.Path(unrestored)); err != nil && !neverUsed(p.Dir) {
+		if _, err := os.Stat(p.Path(restoreMarker)); err != nil && !isUnused(p.Dir) {
 			return fault.New(fault.Conflict, op, "The folder "+p.Dir+" is not empty. Restore into a new one; nothing was changed.")
 		}
 	}
 	for _, entry := range left {
-		if entry.Name() == unrestored {
+		if entry.Name() == restoreMarker {
 			continue
 		}
 		if err := os.RemoveAll(p.Path(entry.Name())); err != nil {
@@ -108,7 +108,7 @@ func (r *recovery) emptyFolder() error {
 	}
 	err = os.MkdirAll(p.Dir, 0o700)
 	if err == nil {
-		err = diskfile.Replace(p.Path(unrestored), nil, 0o600)
+		err = diskfile.Replace(p.Path(restoreMarker), nil, 0o600)
 	}
 	if err == nil {
 		err = os.MkdirAll(p.Path("device"), 0o700)
@@ -116,9 +116,9 @@ func (r *recovery) emptyFolder() error {
 	return fault.Wrap(err, fault.ReadOnly, op, "The data folder "+p.Dir+" cannot be made. Choose another with --data.")
 }
 
-// CheckRestoreFinished refuses a folder that a restore has not finished with.
+// CheckRestoreFinished fails with fault.Conflict if a restore into the folder was interrupted.
 func CheckRestoreFinished(p *datafolder.Folder) error {
-	if _, err := os.Stat(p.Path(unrestored)); err != nil {
+	if _, err := os.Stat(p.Path(restoreMarker)); err != nil {
 		return nil
 	}
 	return fault.New(
@@ -128,10 +128,10 @@ func CheckRestoreFinished(p *datafolder.Folder) error {
 	)
 }
 
-// fill makes the device and its store, and reads the backup into it.
-func (r *recovery) fill(ctx context.Context, how Restoring, key enrol.RecoveryKey) (err error) {
+// loadBackup creates the device and its store, and reads the backup into it.
+func (r *recovery) loadBackup(ctx context.Context, options RestoreOptions, key enrol.RecoveryKey) (err error) {
 	p := r.folder
-	if r.done.Recovery, err = p.Encrypt(how.Encrypt, ""); err != nil {
+	if r.result.Recovery, err = p.Encrypt(options.Encrypt, ""); err != nil {
 		return err
 	}
 	if err := p.LoadDevice(); err != nil {
@@ -151,19 +151,19 @@ func (r *recovery) fill(ctx context.Context, how Restoring, key enrol.RecoveryKe
 		return err
 	}
 	r.config.AfterStep("store made")
-	head, err := backup.Restore(ctx, how.File, identity, r.store)
+	head, err := backup.Restore(ctx, options.File, identity, r.store)
 	if err != nil {
 		return err
 	}
 	r.config.AfterStep("data restored")
-	if err := r.enrolAnew(ctx, &head, key, cmp.Or(how.Device, cluster.DefaultDeviceName())); err != nil {
+	if err := r.enrolNewDevice(ctx, &head, key, cmp.Or(options.Device, cluster.DefaultDeviceName())); err != nil {
 		return err
 	}
-	return r.checkLost(ctx, how.Anyway)
+	return r.checkNoNodeAnswers(ctx, options.Anyway)
 }
 
-// enrolAnew gives the new device a name and a certificate of the backup's cluster.
-func (r *recovery) enrolAnew(ctx context.Context, head *backup.Head, key enrol.RecoveryKey, name string) error {
+// enrolNewDevice issues the new device a certificate of the backup's cluster.
+func (r *recovery) enrolNewDevice(ctx context.Context, head *backup.Head, key enrol.RecoveryKey, name string) error {
 	p := r.folder
 	sealed, err := desk.SealedAuthority(r.store)
 	if err != nil {
@@ -184,5 +184,5 @@ func (r *recovery) enrolAnew(ctx context.Context, head *backup.Head, key enrol.R
 	if r.trust, err = enrol.NewCredentials(p.Device, r.membership, nil); err != nil {
 		return err
 	}
-	return r.learn(ctx, head.Statements)
+	return r.learnRecoveries(ctx, head.Statements)
 }

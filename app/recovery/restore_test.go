@@ -28,7 +28,7 @@ func TestARestoreTakesAFolderThatWasNeverUsed(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		if got := neverUsed(folder); got != c.want {
+		if got := isUnused(folder); got != c.want {
 			t.Errorf("%s: %v", name, got)
 		}
 	}

@@ -11,18 +11,18 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// retireTime bounds how long a node that joined again waits for the cluster to decide what it had handed over, and then to note that it left as what it was.
-const retireTime = 15 * time.Second
+// revokeTimeout limits how long a rejoined node waits for its handed-over edits to be decided and for its old identity to be revoked.
+const revokeTimeout = 15 * time.Second
 
-// retire shuts out the device that this node was before: its key is set aside and nobody works with it any more. While something of it is undecided it stays as
-// it is, because that would go to review; where the cluster does not answer in time, it is said how to do it later.
-func (r *rejoining) retire(ctx context.Context, s *cluster.Replica, former record.DeviceID) error {
-	within, cancel := context.WithTimeout(ctx, retireTime)
+// revokeFormerDevice revokes the device that this node was before. It first waits until none of that device's edits is undecided,
+// because those would be sent to review. If the cluster does not answer in time, it tells the user how to revoke it later.
+func (r *rejoiner) revokeFormerDevice(ctx context.Context, s *cluster.Replica, former record.DeviceID) error {
+	within, cancel := context.WithTimeout(ctx, revokeTimeout)
 	defer cancel()
-	committed := func(so func(*record.State) bool) error {
+	committed := func(condition func(*record.State) bool) error {
 		return storewatch.Until(within, s.Store, func() (bool, error) {
 			state, err := s.Store.Committed(identity.DeviceRecord(former))
-			return state != nil && so(state), err
+			return state != nil && condition(state), err
 		})
 	}
 	err := committed(func(*record.State) bool { return !s.HasPendingEditsOf(former) })
@@ -38,7 +38,7 @@ func (r *rejoining) retire(ctx context.Context, s *cluster.Replica, former recor
 	}
 	if err != nil {
 		r.folder.Log.Info("the former entry of this device is still there", "error", err)
-		r.told(
+		r.report(
 			"What this node was before is still in the list of devices. Take it out once everything is agreed: holdfast devices --shut-out " + former.String() + " --as left --why \"joined again\"",
 		)
 	}

@@ -9,48 +9,52 @@ import (
 	"holdfast/backend/engine/store"
 )
 
-// PacedStore is the store for whoever writes more than people do. It waits when the group falls behind: what is not agreed yet lies in memory, some 5 KB a ticket,
-// and what people do meanwhile on this device is decided behind it. Where nobody agrees on anything it goes on: an import works without a network too.
+// PacedStore is the store for bulk writers. It waits when the cluster falls behind, because tentative edits are held in memory, about 5
+// KB a ticket, and the user's own edits are decided after them. If nothing is being committed it carries on, so an import works offline
+// too.
 type PacedStore struct {
 	*store.Store
-	Ahead    int           // so many changes may wait to be agreed
-	Patience time.Duration // how long nothing is agreed until it goes on
-	alone    atomic.Uint64 // what was agreed when patience ran out last
+	Ahead    int           // how many edits may be uncommitted
+	Patience time.Duration // how long to wait without any commit before carrying on
+	gaveUpAt atomic.Uint64 // the commit count when Patience last ran out
 }
 
 const (
-	MaxUncommitted = 1_024
-	massPatience   = 2 * time.Second
+	// MaxUncommitted is the default of PacedStore.Ahead.
+	MaxUncommitted  = 1_024
+	defaultPatience = 2 * time.Second
 )
 
+// NewPacedStore wraps s with the default limits.
 func NewPacedStore(s *store.Store) *PacedStore {
-	return &PacedStore{Store: s, Ahead: MaxUncommitted, Patience: massPatience}
+	return &PacedStore{Store: s, Ahead: MaxUncommitted, Patience: defaultPatience}
 }
 
-// Append is the store's, and returns once the group has caught up.
+// Append appends edits like the store, and returns once the cluster has caught up.
 func (p *PacedStore) Append(ctx context.Context, drafts ...record.Draft) ([]record.EditID, error) {
 	ids, err := p.Store.Append(ctx, drafts...)
-	if err == nil && p.PendingCount() > p.Ahead && p.agreed() != p.alone.Load() {
-		p.wait(ctx)
+	if err == nil && p.PendingCount() > p.Ahead && p.commitCount() != p.gaveUpAt.Load() {
+		p.awaitCommits(ctx)
 	}
 	return ids, err
 }
 
-func (p *PacedStore) wait(ctx context.Context) {
+// awaitCommits blocks until few enough edits are uncommitted, nothing was committed for Patience, or ctx ends.
+func (p *PacedStore) awaitCommits(ctx context.Context) {
 	changes := p.Subscribe(1)
 	defer changes.Close()
-	agreed, over := p.agreed(), time.After(p.Patience)
+	agreed, over := p.commitCount(), time.After(p.Patience)
 	for p.PendingCount() > p.Ahead {
 		select {
 		case _, open := <-changes.C():
 			if !open {
 				return
 			}
-			if now := p.agreed(); now != agreed {
+			if now := p.commitCount(); now != agreed {
 				agreed, over = now, time.After(p.Patience)
 			}
 		case <-over:
-			p.alone.Store(p.agreed())
+			p.gaveUpAt.Store(p.commitCount())
 			return
 		case <-ctx.Done():
 			return
@@ -58,8 +62,8 @@ func (p *PacedStore) wait(ctx context.Context) {
 	}
 }
 
-// agreed counts the changes that were agreed, of all spaces.
-func (p *PacedStore) agreed() (sum uint64) {
+// commitCount returns the number of commits in all spaces.
+func (p *PacedStore) commitCount() (sum uint64) {
 	for _, f := range p.Frontiers() {
 		sum += f.Commit
 	}

@@ -15,35 +15,35 @@ import (
 	"holdfast/backend/engine/store"
 )
 
-// tender knows which records the desk may have something to do about: every replica collects them, whoever leads does it. So what a leader left undone is not
-// searched for in all records by the next one.
+// Queue holds the records that may have pending work. Every replica fills its queue and only the leader works through it, so a new
+// leader need not search all records for what the last one left undone.
 type Queue struct {
 	desk   *desk.Desk
-	recent clock.Stamp   // what changed before this, before the program began, was looked at by whoever led then
-	news   chan struct{} // holds a value after a record was added
+	recent clock.Stamp   // at the start, records that changed before this are assumed to have been handled
+	added  chan struct{} // holds a value after a record was added
 
-	working sync.Mutex // held while what is owed is proposed: records are taken out of ids before that
+	working sync.Mutex // held while work is proposed, when records are missing from ids
 
 	mu  sync.Mutex
-	ids map[record.ID]bool // true: to be looked at however long ago it changed
+	ids map[record.ID]bool // true: the work is persistent, so it is checked however long ago the record changed
 }
 
-// recentDays is how far back what was there at the start is looked at again: a leader of one that is killed leaves nothing undone for longer than it stays
-// away.
+// recentDays is how far back records are rechecked at the start. A single node that is killed is assumed to come back sooner than that.
 const recentDays = 7
 
+// NewQueue returns an empty queue. now is the time of the program's start.
 func NewQueue(d *desk.Desk, now time.Time) *Queue {
-	return &Queue{desk: d, recent: clock.At(now.AddDate(0, 0, -recentDays)), news: make(chan struct{}, 1), ids: map[record.ID]bool{}}
+	return &Queue{desk: d, recent: clock.At(now.AddDate(0, 0, -recentDays)), added: make(chan struct{}, 1), ids: map[record.ID]bool{}}
 }
 
-// recall is note for a record that was there at the start.
-func (t *Queue) recall(state *record.State) {
+// addAtLoad is Add for a record that is read during a full load. It skips old records without persistent work.
+func (t *Queue) addAtLoad(state *record.State) {
 	if t.desk.HasPersistentWork(state) || state.Changed.At >= t.recent {
 		t.Add(state)
 	}
 }
 
-// Add looks at a record that was read anyway.
+// Add queues a record if it may have pending work, and wakes the scheduler.
 func (t *Queue) Add(state *record.State) {
 	if !t.desk.MayHaveWork(state) {
 		return
@@ -52,23 +52,23 @@ func (t *Queue) Add(state *record.State) {
 	t.mu.Lock()
 	t.ids[state.ID] = lasting
 	t.mu.Unlock()
-	t.tell()
+	t.wake()
 }
 
-func (t *Queue) tell() {
+func (t *Queue) wake() {
 	select {
-	case t.news <- struct{}{}:
+	case t.added <- struct{}{}:
 	default:
 	}
 }
 
-// QueuedRecord is a record that something may have to be done about, as it is kept beside the lists.
+// QueuedRecord is an entry of the queue as it is saved with the list snapshot.
 type QueuedRecord struct {
 	Record  record.ID `cbor:"1,keyasint"`
 	Lasting bool      `cbor:"2,keyasint,omitempty"` // to be looked at however long ago it changed
 }
 
-// Snapshot gives what the next start has to know; false while it is in the making.
+// Snapshot returns the entries for the next start. It returns false while work is being proposed.
 func (t *Queue) Snapshot() ([]QueuedRecord, bool) {
 	if !t.working.TryLock() {
 		return nil, false
@@ -83,7 +83,7 @@ func (t *Queue) Snapshot() ([]QueuedRecord, bool) {
 	return all, true
 }
 
-// Restore takes over what kept gave, but for what recall would pass over.
+// Restore reloads a snapshot, skipping old entries without persistent work. changed returns when a record last changed.
 func (t *Queue) Restore(all []QueuedRecord, changed func(record.ID) clock.Stamp) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -92,17 +92,17 @@ func (t *Queue) Restore(all []QueuedRecord, changed func(record.ID) clock.Stamp)
 			t.ids[one.Record] = one.Lasting
 		}
 	}
-	t.tell()
+	t.wake()
 }
 
-// Len tells how many records are to be looked at.
+// Len returns the number of queued records.
 func (t *Queue) Len() int {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	return len(t.ids)
 }
 
-func (t *Queue) all() []record.ID {
+func (t *Queue) recordIDs() []record.ID {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	ids := make([]record.ID, 0, len(t.ids))
@@ -112,28 +112,28 @@ func (t *Queue) all() []record.ID {
 	return ids
 }
 
-func (t *Queue) done(id record.ID) {
+func (t *Queue) remove(id record.ID) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	delete(t.ids, id)
 }
 
-// noting is the store of the tables; what they read of it, the tender sees.
-type noting struct {
+// watchedStore is the store of the lists. It shows the queue every record that they load.
+type watchedStore struct {
 	*store.Store
-	tender *Queue
+	queue *Queue
 }
 
 // EachView implements query.Store.
-func (n noting) EachView(ctx context.Context, yield func(*record.State) error) error {
+func (n watchedStore) EachView(ctx context.Context, yield func(*record.State) error) error {
 	return n.Store.EachView(ctx, func(state *record.State) error {
-		n.tender.recall(state)
+		n.queue.addAtLoad(state)
 		return yield(state)
 	})
 }
 
-// proposePendingWork proposes what is owed on every record that was noted. One that nothing is owed on any more is forgotten; what a proposal changes notes its records
-// again.
+// proposePendingWork proposes the pending work of every queued record, if this node decides. Handled records leave the queue; a
+// proposal that changes them queues them again.
 func (s *Scheduler) proposePendingWork(ctx context.Context) error {
 	if !s.isDeciding() {
 		return nil
@@ -141,57 +141,58 @@ func (s *Scheduler) proposePendingWork(ctx context.Context) error {
 	s.pending.working.Lock()
 	defer s.pending.working.Unlock()
 	var errs []error
-	for batch := range slices.Chunk(s.pending.all(), limit.BatchEdits) {
+	for batch := range slices.Chunk(s.pending.recordIDs(), limit.BatchEdits) {
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
-		errs = append(errs, s.tendAll(ctx, batch))
+		errs = append(errs, s.proposeBatch(ctx, batch))
 	}
 	return errors.Join(errs...)
 }
 
-// tendAll proposes what is owed on some records in one step. What cannot be proposed is tried again.
-func (s *Scheduler) tendAll(ctx context.Context, ids []record.ID) error {
+// proposeBatch proposes the pending work of some records together. Records whose work fails are retried later.
+func (s *Scheduler) proposeBatch(ctx context.Context, ids []record.ID) error {
 	var errs []error
 	owed := s.env.Proposals()
 	for _, id := range ids {
-		s.pending.done(id) // first: what changes from now on notes it again
-		drafts, err := s.owed(id)
+		s.pending.remove(id) // first, so that any later change queues it again
+		drafts, err := s.pendingWorkOf(id)
 		if err == nil {
 			err = owed.Add(ctx, drafts...)
 		}
 		if err != nil {
 			errs = append(errs, err)
-			s.pending.keep(id)
+			s.pending.retryLater(id)
 		}
 	}
 	if err := owed.Send(ctx); err != nil {
 		errs = append(errs, err)
-		s.pending.keep(ids...)
+		s.pending.retryLater(ids...)
 	}
 	return errors.Join(errs...)
 }
 
-// returnDays is how long after a recovery devices may still bring back what was agreed at sites that the recovering one did not hold.
-const returnDays = 14
+// recoverySettleDays is how long after a recovery devices may still bring back commits of sites that the recovering device did not
+// hold.
+const recoverySettleDays = 14
 
-// settledDown reports whether the last recovery of the cluster, if there was one, is long past.
-func (s *Scheduler) settledDown() bool {
+// isRecoverySettled reports whether the cluster was never recovered, or last recovered more than recoverySettleDays ago.
+func (s *Scheduler) isRecoverySettled() bool {
 	recovered := s.lastRecovery()
-	return recovered.IsZero() || s.env.Now().After(recovered.AddDate(0, 0, returnDays))
+	return recovered.IsZero() || s.env.Now().After(recovered.AddDate(0, 0, recoverySettleDays))
 }
 
-// owed gives what there is to do about a record.
-func (s *Scheduler) owed(id record.ID) ([]record.Draft, error) {
+// pendingWorkOf returns the system edits that a record's committed state calls for.
+func (s *Scheduler) pendingWorkOf(id record.ID) ([]record.Draft, error) {
 	state, err := s.env.Store.Committed(id)
 	if err != nil || state == nil {
 		return nil, err
 	}
-	return s.env.Desk.PendingWork(desk.JobContext{Reader: s.env.Store, State: state, Now: s.env.Now(), RecoverySettled: s.settledDown()})
+	return s.env.Desk.PendingWork(desk.JobContext{Reader: s.env.Store, State: state, Now: s.env.Now(), RecoverySettled: s.isRecoverySettled()})
 }
 
-// keep has records looked at again at the next tick.
-func (t *Queue) keep(ids ...record.ID) {
+// retryLater queues records again without waking the scheduler, so that they are retried in the next round.
+func (t *Queue) retryLater(ids ...record.ID) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for _, id := range ids {
@@ -200,4 +201,4 @@ func (t *Queue) keep(ids ...record.ID) {
 }
 
 // Watch returns s as the store for the tables, so that the queue sees every record that they load.
-func (t *Queue) Watch(s *store.Store) query.Store { return noting{s, t} }
+func (t *Queue) Watch(s *store.Store) query.Store { return watchedStore{s, t} }

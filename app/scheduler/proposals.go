@@ -7,17 +7,17 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Proposals gather what the system has to write, so that much of it takes few saves. The store that they go to has them wait while the group has many to decide
-// on.
+// Proposals collects the system's edits and appends them in batches, waiting while the cluster is behind. It is not safe for concurrent
+// use.
 type Proposals struct {
 	env     *Env
 	waiting []record.Draft
 }
 
-// Add takes those of the system's edits that this device has not proposed already and that wait to be decided.
+// Add queues edits, skipping those that this device has proposed already and that are undecided. A full batch is sent at once.
 func (p *Proposals) Add(ctx context.Context, drafts ...record.Draft) error {
 	for _, draft := range drafts {
-		if p.proposed(draft) {
+		if p.isAlreadyProposed(draft) {
 			continue
 		}
 		if p.waiting = append(p.waiting, draft); len(p.waiting) < limit.BatchEdits {
@@ -30,7 +30,7 @@ func (p *Proposals) Add(ctx context.Context, drafts ...record.Draft) error {
 	return nil
 }
 
-// Send writes what waits.
+// Send appends the queued edits to the store.
 func (p *Proposals) Send(ctx context.Context) error {
 	if len(p.waiting) == 0 {
 		return nil
@@ -41,8 +41,8 @@ func (p *Proposals) Send(ctx context.Context) error {
 	return err
 }
 
-// proposed reports whether this device has made a proposal already that waits to be decided.
-func (p *Proposals) proposed(draft record.Draft) bool {
+// isAlreadyProposed reports whether an undecided system edit of this device has the same action, record and item as draft.
+func (p *Proposals) isAlreadyProposed(draft record.Draft) bool {
 	first := draft.Mutations[0]
 	for _, edit := range p.env.Store.PendingOf(first.Record) {
 		own := edit.Author == (record.ID{}) && edit.ID.Device == p.env.Device

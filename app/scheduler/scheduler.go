@@ -137,7 +137,7 @@ func (s *Scheduler) runRounds(life context.Context) {
 		select {
 		case <-life.Done():
 			return
-		case <-s.pending.news:
+		case <-s.pending.added:
 			due = false
 		case <-leadership:
 			due = true

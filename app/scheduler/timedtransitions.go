@@ -14,53 +14,53 @@ import (
 	"holdfast/backend/engine/workflow"
 )
 
-// closeInterval is how often a leader looks for what goes on by itself: it waits for hours or days, so a minute is soon enough.
-const closeInterval = time.Minute
+// transitionInterval is how often the leader looks for timed transitions. They wait for hours or days, so a minute is soon enough.
+const transitionInterval = time.Minute
 
 // TimedTransitions returns the job that closes records that were resolved long enough ago, and resumes those whose hold has ended.
 func TimedTransitions() Job {
 	return Job{
-		Name: "timed-transitions", Interval: closeInterval, Failure: "what is due by now could not be closed or resumed",
-		Run: func(ctx context.Context, env *Env) error { return State[resolved](env).closeResolved(ctx, env) },
+		Name: "timed-transitions", Interval: transitionInterval, Failure: "what is due by now could not be closed or resumed",
+		Run: func(ctx context.Context, env *Env) error { return State[transitionCache](env).proposeDue(ctx, env) },
 	}
 }
 
-// resolved remembers when records go on by themselves, so that a look at them costs next to nothing where nothing changed.
-type resolved struct {
-	mu      sync.Mutex
-	closing map[record.ID]closing
-	rules   *desk.Rulebook // by which they do
+// transitionCache remembers when each record's timed transition is due, so that unchanged records need not be read.
+type transitionCache struct {
+	mu    sync.Mutex
+	next  map[record.ID]nextTransition
+	rules *desk.Rulebook // under which the times were computed
 }
 
-// closing is when a record closes or is resumed unless it changes.
-type closing struct {
+// nextTransition is when a record moves on by itself, unless it changes first.
+type nextTransition struct {
 	changed clock.Stamp
 	at      clock.Stamp // zero: never
 }
 
-// closeResolved proposes what time has brought about on every record that waits for it, unless something is still undecided on it.
-func (r *resolved) closeResolved(ctx context.Context, env *Env) error {
+// proposeDue proposes every timed transition that is due, except on records with undecided edits.
+func (r *transitionCache) proposeDue(ctx context.Context, env *Env) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if rules := env.Rulebook(); rules != r.rules {
-		r.closing, r.rules = nil, rules
+		r.next, r.rules = nil, rules
 	}
 	now := env.Now()
-	seen := make(map[record.ID]closing, len(r.closing))
+	seen := make(map[record.ID]nextTransition, len(r.next))
 	due := env.Proposals()
 	for _, table := range env.Tables.All() {
 		if slices.Contains(table.Facets(), query.FacetPhase) {
-			if err := r.moveOn(ctx, env, table, now, seen, due); err != nil {
+			if err := r.scanTable(ctx, env, table, now, seen, due); err != nil {
 				return err
 			}
 		}
 	}
-	r.closing = seen
+	r.next = seen
 	return due.Send(ctx)
 }
 
-// moveOn proposes what is due by now among the records of a table that wait, and notes in seen when the others will be.
-func (r *resolved) moveOn(ctx context.Context, env *Env, table *query.Table, now time.Time, seen map[record.ID]closing, due *Proposals) error {
+// scanTable proposes the due transitions of one table's records, and notes in seen when those of the others are due.
+func (r *transitionCache) scanTable(ctx context.Context, env *Env, table *query.Table, now time.Time, seen map[record.ID]nextTransition, due *Proposals) error {
 	phases := []string{string(workflow.Resolved), string(workflow.Paused)}
 	if r.rules.WaitsForQuiet() || slices.ContainsFunc(table.Kinds(), env.Desk.Timers().GoesByDays) {
 		phases = append(phases, string(workflow.Open))
@@ -73,11 +73,12 @@ func (r *resolved) moveOn(ctx context.Context, env *Env, table *query.Table, now
 	}
 	for _, id := range ids {
 		row, listed := table.Row(id)
-		if before, known := r.closing[id]; known && before.stands(&row, now) {
+		if before, known := r.next[id]; known && before.isCurrent(&row, now) {
 			seen[id] = before
 			continue
 		}
-		if !listed || len(env.Store.PendingOf(id)) > 0 { // looked at first: what is decided in between is seen in what is agreed
+		// checked first, so that an edit that is decided in between shows in the committed state
+		if !listed || len(env.Store.PendingOf(id)) > 0 {
 			continue
 		}
 		state, err := env.Store.Committed(id)
@@ -95,13 +96,13 @@ func (r *resolved) moveOn(ctx context.Context, env *Env, table *query.Table, now
 			continue
 		}
 		if state.Changed.At == row.Edited { // otherwise the lists have not caught up yet
-			seen[id] = closing{row.Edited, next}
+			seen[id] = nextTransition{row.Edited, next}
 		}
 	}
 	return nil
 }
 
-// stands reports whether a ticket need not be looked at again yet.
-func (c closing) stands(row *query.Row, now time.Time) bool {
+// isCurrent reports whether the record need not be read again yet.
+func (c nextTransition) isCurrent(row *query.Row, now time.Time) bool {
 	return c.changed == row.Edited && (c.at == 0 || now.Before(c.at.Time()))
 }

@@ -19,11 +19,11 @@ import (
 	"holdfast/backend/itsm/monitoring/alert"
 )
 
-// intake takes one call at a time: each has to find the alerts of the one before.
-type intake struct {
+// alertIntake serialises the recording of signals, because each call must find the alerts of the previous one.
+type alertIntake struct {
 	mu        sync.Mutex
 	matcher   alert.Matcher
-	revisions map[string]query.Edition // of the lists that the matcher is made of, by kind
+	revisions map[string]query.Edition // of the lists that the matcher was built from, by kind
 }
 
 // AuthorizeAlertSource returns the committed record of an alert source. It fails with fault.Forbidden if there is no such source, or if
@@ -43,7 +43,7 @@ func AuthorizeAlertSource(env *scheduler.Env, source, token string) (*record.Sta
 
 // RecordSignals turns the signals of an alert source or a check into edits of alerts, and returns once those are on disk.
 func RecordSignals(ctx context.Context, env *scheduler.Env, origin *record.State, site string, signals []alert.Signal) error {
-	in := scheduler.State[intake](env)
+	in := scheduler.State[alertIntake](env)
 	in.mu.Lock()
 	defer in.mu.Unlock()
 	if slices.ContainsFunc(signals, func(one alert.Signal) bool { return one.Occurrence == "" }) { // the others find their alert by its id
@@ -65,20 +65,21 @@ func RecordSignals(ctx context.Context, env *scheduler.Env, origin *record.State
 	return err
 }
 
-// currentMatcher gives the rules as they are agreed, and the names as they are listed.
-func (in *intake) currentMatcher(env *scheduler.Env) (*alert.Matcher, error) {
+// currentMatcher returns a matcher with the committed alert rules and the listed names of assets and services. It rebuilds only what
+// has changed.
+func (in *alertIntake) currentMatcher(env *scheduler.Env) (*alert.Matcher, error) {
 	m, shelf := &in.matcher, env.Desk.AgreedShelf()
-	if in.stale(env.Tables.For(alert.KindRule)) {
+	if in.hasChanged(env.Tables.For(alert.KindRule)) {
 		m.Rules = nil
 		for _, rule := range shelf.All(alert.KindRule, nil) {
 			m.Rules = append(m.Rules, alert.RuleOf(rule))
 		}
 	}
-	if table := env.Tables.For(asset.Asset); in.stale(table) {
-		m.Assets = namesIn(table)
+	if table := env.Tables.For(asset.Asset); in.hasChanged(table) {
+		m.Assets = activeNames(table)
 	}
-	if table := env.Tables.For(catalog.Service); in.stale(table) {
-		m.Services = namesIn(table)
+	if table := env.Tables.For(catalog.Service); in.hasChanged(table) {
+		m.Services = activeNames(table)
 	}
 	if shelf.Err() != nil {
 		clear(in.revisions)
@@ -86,8 +87,8 @@ func (in *intake) currentMatcher(env *scheduler.Env) (*alert.Matcher, error) {
 	return m, shelf.Err()
 }
 
-// stale reports whether a list has changed since this was last asked.
-func (in *intake) stale(table *query.Table) bool {
+// hasChanged reports whether a list has changed since the last call for it.
+func (in *alertIntake) hasChanged(table *query.Table) bool {
 	if in.revisions == nil {
 		in.revisions = map[string]query.Edition{}
 	}
@@ -97,7 +98,8 @@ func (in *intake) stale(table *query.Table) bool {
 	return before != now
 }
 
-func namesIn(table *query.Table) alert.Names {
+// activeNames indexes the titles of a table's open and paused records.
+func activeNames(table *query.Table) alert.Names {
 	names := alert.Names{}
 	for _, id := range table.Having(map[string][]string{query.FacetPhase: {string(workflow.Open), string(workflow.Paused)}}) {
 		if row, listed := table.Row(id); listed {

@@ -24,48 +24,48 @@ import (
 )
 
 const (
-	checkTick   = 5 * time.Second
-	looksAtOnce = 64
+	checkInterval       = 5 * time.Second
+	maxConcurrentProbes = 64
 )
 
-// lookout runs the checks of this node's site.
-type lookout struct {
+// checkRunner holds the state of the checks that this node runs for its site.
+type checkRunner struct {
 	mu      sync.Mutex
 	watches map[record.ID]*check.Watch
 }
 
-// runChecks makes the looks that are due. Only what is agreed sends a node anywhere: a tentative check may be anybody's.
+// runChecks probes the checks that are due. Only committed checks are run, because anybody could have written a tentative one.
 func runChecks(ctx context.Context, env *scheduler.Env) error {
-	runner := scheduler.State[lookout](env)
+	runner := scheduler.State[checkRunner](env)
 	runner.mu.Lock()
 	defer runner.mu.Unlock()
 	shelf, site, now := env.Desk.AgreedShelf(), env.Site(), env.Now()
 	checks, before := shelf.All(check.Kind, nil), runner.watches
 	runner.watches = map[record.ID]*check.Watch{}
-	if len(checks)+len(before) == 0 || !looksFor(env, site, shelf) {
+	if len(checks)+len(before) == 0 || !isSiteProber(env, site, shelf) {
 		return shelf.Err()
 	}
 	var looking sync.WaitGroup
-	turns, errs := make(chan struct{}, looksAtOnce), make([]error, len(checks))
+	turns, errs := make(chan struct{}, maxConcurrentProbes), make([]error, len(checks))
 	for i, state := range checks {
 		if !shelf.IsFor(state, check.FieldSite, site) {
 			continue
 		}
 		watch := before[state.ID]
 		if watch == nil || watch.Check != check.Of(state) {
-			watch = &check.Watch{Check: check.Of(state), Site: site, History: check.HistoryOf(shelf.One(historyOf(env, state.ID, site)))}
+			watch = &check.Watch{Check: check.Of(state), Site: site, History: check.HistoryOf(shelf.One(historyID(env, state.ID, site)))}
 		}
 		delete(before, state.ID)
 		if runner.watches[state.ID] = watch; watch.Due(now) {
 			turns <- struct{}{}
 			looking.Go(func() {
 				defer func() { <-turns }()
-				errs[i] = lookAt(ctx, env, state, watch, now)
+				errs[i] = runCheck(ctx, env, state, watch, now)
 			})
 		}
 	}
 	looking.Wait()
-	for id, watch := range before { // archived, or for another site by now
+	for id, watch := range before { // archived or moved to another site since the last run
 		if state := shelf.One(id); state != nil {
 			errs = append(errs, RecordSignals(ctx, env, state, site, watch.Ended()))
 		}
@@ -73,8 +73,8 @@ func runChecks(ctx context.Context, env *scheduler.Env) error {
 	return errors.Join(append(errs, shelf.Err())...)
 }
 
-// looksFor reports whether this node is the first of those at a site that reach each other. One is enough.
-func looksFor(env *scheduler.Env, site string, shelf *desk.Shelf) bool {
+// isSiteProber reports whether this node has the lowest id among the connected nodes of a site. Only that one runs the site's checks.
+func isSiteProber(env *scheduler.Env, site string, shelf *desk.Shelf) bool {
 	own := env.Device
 	for _, peer := range env.ConnectedNodes() {
 		if bytes.Compare(peer[:], own[:]) > 0 {
@@ -87,14 +87,15 @@ func looksFor(env *scheduler.Env, site string, shelf *desk.Shelf) bool {
 	return true
 }
 
-// historyOf gives the id of what this node keeps of a check.
-func historyOf(env *scheduler.Env, id record.ID, site string) record.ID {
+// historyID returns the id of the record in which this node keeps a check's history.
+func historyID(env *scheduler.Env, id record.ID, site string) record.ID {
 	return uuid.NewSHA1(id, []byte(site+env.Device.String()))
 }
 
-func lookAt(ctx context.Context, env *scheduler.Env, state *record.State, watch *check.Watch, now time.Time) error {
+// runCheck probes one check. If the result is worth reporting, it records the signals, the history and the day's measurement.
+func runCheck(ctx context.Context, env *scheduler.Env, state *record.State, watch *check.Watch, now time.Time) error {
 	result := probe.Prober{}.Look(ctx, watch.Check)
-	if ctx.Err() != nil { // the node stops; nothing has failed
+	if ctx.Err() != nil { // the node is shutting down; the check has not failed
 		return nil
 	}
 	result.At = now
@@ -105,7 +106,7 @@ func lookAt(ctx context.Context, env *scheduler.Env, state *record.State, watch 
 	if err := RecordSignals(ctx, env, state, watch.Site, signals); err != nil {
 		return err
 	}
-	id := historyOf(env, state.ID, watch.Site)
+	id := historyID(env, state.ID, watch.Site)
 	system := desk.Actor{Site: watch.Site}
 	kept, err := env.Desk.Create(ctx, system, desk.Creation{
 		ID: id, Kind: check.KindHistory, Fields: map[string]record.Value{check.FieldCheck: record.Ref(state.ID), check.FieldLooks: watch.Value()},

@@ -17,8 +17,8 @@ import (
 	"holdfast/backend/itsm/monitoring/alert"
 )
 
-// gatherTime lets the alerts of one moment arrive together, so that the gravest names their incident.
-const gatherTime = 300 * time.Millisecond
+// correlationDelay lets simultaneous alerts arrive together, so that the most severe one names their incident.
+const correlationDelay = 300 * time.Millisecond
 
 // correlator turns alerts into incidents, one batch of proposals at a time.
 type correlator struct {
@@ -37,16 +37,17 @@ func (c *correlator) run(ctx context.Context, env *scheduler.Env, sweep bool) (e
 			return nil
 		}
 	}
-	c.proposed, err = correlate(ctx, env, c.sweepDue)
+	c.proposed, err = proposeCorrelation(ctx, env, c.sweepDue)
 	c.sweepDue = false
 	return err
 }
 
-func correlate(ctx context.Context, env *scheduler.Env, sweep bool) (proposed []record.EditID, err error) {
+// proposeCorrelation appends the edits that the current alerts call for, and returns their ids.
+func proposeCorrelation(ctx context.Context, env *scheduler.Env, sweep bool) (proposed []record.EditID, err error) {
 	before := env.Store.Revision()
-	drafts, err := owedToAlerts(ctx, env, sweep)
-	if len(drafts) > 0 && env.Store.Revision() != before { // it may have seen half of a call
-		drafts, err = owedToAlerts(ctx, env, sweep)
+	drafts, err := correlationDrafts(ctx, env, sweep)
+	if len(drafts) > 0 && env.Store.Revision() != before { // it may have seen only part of a batch of signals
+		drafts, err = correlationDrafts(ctx, env, sweep)
 	}
 	if err != nil {
 		return nil, err
@@ -60,7 +61,8 @@ func correlate(ctx context.Context, env *scheduler.Env, sweep bool) (proposed []
 	return proposed, nil
 }
 
-func owedToAlerts(ctx context.Context, env *scheduler.Env, sweep bool) ([]record.Draft, error) {
+// correlationDrafts returns the edits that the current alerts call for.
+func correlationDrafts(ctx context.Context, env *scheduler.Env, sweep bool) ([]record.Draft, error) {
 	env.CatchUp(ctx)
 	if env.Tables.For(alert.Kind).Len() == 0 || ctx.Err() != nil {
 		return nil, nil
@@ -71,7 +73,8 @@ func owedToAlerts(ctx context.Context, env *scheduler.Env, sweep bool) ([]record
 	return drafts, cmp.Or(err, shelf.Err())
 }
 
-// silencedRecords gives the approved change whose time it is, for what it touches and for all that breaks with that.
+// silencedRecords maps each asset and service that an approved change affects right now, directly or through dependencies, to that
+// change.
 func silencedRecords(env *scheduler.Env, shelf *desk.Shelf, now time.Time) map[record.ID]record.ID {
 	silenced := map[record.ID]record.ID{}
 	for _, one := range shelf.All(change.Change, map[string][]string{trait.FieldStatus: {change.Scheduled, change.Implement}}) {

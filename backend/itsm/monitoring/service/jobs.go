@@ -16,11 +16,11 @@ func Jobs() []scheduler.Job {
 	}
 	return []scheduler.Job{
 		{
-			Name: "alert-correlation", Interval: time.Minute, Run: correlation(true), OnChange: correlation(false), Debounce: gatherTime,
+			Name: "alert-correlation", Interval: time.Minute, Run: correlation(true), OnChange: correlation(false), Debounce: correlationDelay,
 			Failure: "alerts could not be made into incidents; it is tried again",
 		},
 		{
-			Name: "checks", On: scheduler.OnNodes, Interval: checkTick, Run: runChecks,
+			Name: "checks", On: scheduler.OnNodes, Interval: checkInterval, Run: runChecks,
 			Failure: "what a check found could not be written down; it looks again",
 		},
 	}

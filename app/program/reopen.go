@@ -14,27 +14,27 @@ import (
 )
 
 const (
-	// standingTick is how often a device compares its sites when nothing else makes it.
-	standingTick = time.Hour
-	// standingRetry is how long it waits after nobody could give it a certificate for other sites.
-	standingRetry = 10 * time.Second
+	// siteCheckInterval is how often a device checks its site assignment if the store does not change.
+	siteCheckInterval = time.Hour
+	// siteRetryInterval is how long it waits after failing to get a certificate for other sites.
+	siteRetryInterval = 10 * time.Second
 )
 
-// keepStanding asks for a new certificate when the cluster says that this device is for other sites than its own names, and leaves the sites that it is not
-// for. It runs as long as the program, beside the site, which it may have to enter anew.
-func (p *Program) keepStanding(life context.Context) {
+// watchSiteAssignment applies changes of the sites that this device is assigned to. It runs as long as the program rather than the
+// site, because it may have to reopen the site.
+func (p *Program) watchSiteAssignment(life context.Context) {
 	var next time.Time // of the next attempt after a failed one
 	for life.Err() == nil {
-		s := p.entered()
+		s := p.currentSite()
 		if s == nil {
 			return
 		}
 		changes := s.store.Subscribe(1)
-		wait := standingTick
+		wait := siteCheckInterval
 		if until := time.Until(next); until > 0 {
 			wait = until
-		} else if err := p.stand(life, s); err != nil {
-			wait, next = standingRetry, time.Now().Add(standingRetry)
+		} else if err := p.applySiteAssignment(life, s); err != nil {
+			wait, next = siteRetryInterval, time.Now().Add(siteRetryInterval)
 			if life.Err() == nil {
 				p.config.Log.Warn("this device could not change its sites yet", "error", err)
 			}
@@ -50,14 +50,16 @@ func (p *Program) keepStanding(life context.Context) {
 	}
 }
 
-func (p *Program) entered() *site {
+// currentSite returns the open site, or nil.
+func (p *Program) currentSite() *site {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.site
 }
 
-// stand brings certificate and spaces in line with what the cluster says of this device. A site is left once nothing in it waits to be agreed any more.
-func (p *Program) stand(ctx context.Context, s *site) error {
+// applySiteAssignment brings the certificate and the spaces in line with the device's committed record. A site is left only when it has
+// no tentative edits.
+func (p *Program) applySiteAssignment(ctx context.Context, s *site) error {
 	identity := s.replica.Trust.Identity()
 	wanted := s.replica.SitesOf(identity.Device)
 	var leaving []record.Space
@@ -71,22 +73,22 @@ func (p *Program) stand(ctx context.Context, s *site) error {
 	if waits || len(wanted) == 0 || slices.Equal(wanted, identity.Sites) {
 		return nil
 	}
-	if err := s.sharing.RenewCertificate(ctx); err != nil {
+	if err := s.cluster.RenewCertificate(ctx); err != nil {
 		return err
 	}
 	if got := s.replica.Trust.Identity().Sites; !slices.Equal(got, wanted) {
 		return fault.New(fault.Unavailable, "program.stand", "The node that renewed the certificate does not know yet for which sites this device is.")
 	}
-	if len(leaving) > 0 || wanted[0] != identity.Site() { // who works here works at another site from now on
-		return p.reenter(ctx)
+	if len(leaving) > 0 || wanted[0] != identity.Site() { // the user works at another site from now on
+		return p.reopenSite(ctx)
 	}
-	s.sharing.Syncer().Renew()
+	s.cluster.Syncer().Renew()
 	p.changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true})
 	return nil
 }
 
-// reenter ends everything that runs for the site and starts it anew, so that nothing in memory goes on with what the device has left.
-func (p *Program) reenter(ctx context.Context) error {
+// reopenSite closes the site and opens it again, so that nothing in memory still refers to what the device has left.
+func (p *Program) reopenSite(ctx context.Context) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.site == nil {
@@ -96,7 +98,7 @@ func (p *Program) reenter(ctx context.Context) error {
 	if err := p.site.close(); err != nil {
 		p.config.Log.Warn("not everything ended in good order", "error", err)
 	}
-	entered, err := p.enter(ctx, membership, false)
+	entered, err := p.openSite(ctx, membership, false)
 	if err != nil {
 		p.site = nil
 		return fault.Wrap(err, fault.CodeOf(err), "program.reenter", "The site could not be entered again. Start Holdfast anew; nothing was lost.")
@@ -106,15 +108,16 @@ func (p *Program) reenter(ctx context.Context) error {
 	return nil
 }
 
-// leaveOthers removes what the store holds of spaces that this device is no longer for. What waits to be agreed keeps its space until it is.
-func (s *site) leaveOthers(ctx context.Context) error {
+// dropForeignSpaces removes the spaces that this device may no longer read. A space with tentative edits stays until they are
+// committed.
+func (s *site) dropForeignSpaces(ctx context.Context) error {
 	identity := s.replica.Trust.Identity()
 	foreign := slices.DeleteFunc(s.store.Spaces(), identity.MayRead)
 	if len(foreign) == 0 {
 		return nil
 	}
-	// First what can be made again: nothing is looked for once the spaces are gone, and a crash must not leave it.
-	for _, derived := range []string{"search", projection.SnapshotFolder, figuresFile} {
+	// Derived data goes first: once the spaces are gone nothing would look for it, and a crash must not leave it behind.
+	for _, derived := range []string{"search", projection.SnapshotFolder, metricCacheFile} {
 		if err := os.RemoveAll(s.program.folder.Path(derived)); err != nil {
 			return fault.Wrap(
 				err,
@@ -132,7 +135,7 @@ func (s *site) leaveOthers(ctx context.Context) error {
 	return err
 }
 
-// standDown enters the site again, in the place that the newest recovery leaves to this device.
+// standDown reopens the site in the role that the latest recovery leaves to this device.
 func (p *Program) standDown() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -145,15 +148,15 @@ func (p *Program) standDown() {
 	if err != nil {
 		p.config.Log.Error("a part of this node did not stop in good order", "error", err)
 	}
-	if p.site, err = p.enter(context.Background(), membership, false); err != nil {
+	if p.site, err = p.openSite(context.Background(), membership, false); err != nil {
 		p.config.Log.Error("this node could not go on after it stood down; start it again", "error", err)
 	}
 	p.changes.Send(api.ChangeEvent{IDs: []string{}, Kinds: []string{}, Sync: true, Config: true})
 }
 
-// heal enters the site again, which mends what can be mended.
-func (p *Program) heal() {
-	if err := p.reenter(context.WithoutCancel(p.life)); err != nil {
+// restartSite reopens the site, which repairs what can be repaired.
+func (p *Program) restartSite() {
+	if err := p.reopenSite(context.WithoutCancel(p.life)); err != nil {
 		p.config.Log.Error("this node could not go on by itself; start it again", "error", err)
 	}
 }

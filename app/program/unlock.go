@@ -11,17 +11,19 @@ import (
 	"holdfast/sync/enrol"
 )
 
-// askable are the faults that somebody can help with in the interface. A wrong recovery code is none: it was given on a command line, by someone who reads the
-// answer there.
-var askable = []fault.Code{vault.PassphraseMissing, vault.PassphraseWrong, vault.KeyringMissing, vault.KeyringChanged}
+// unlockableCodes are the errors that the user can resolve in the interface. A wrong recovery code is not among them: it was given on
+// the command line, where the error is read.
+var unlockableCodes = []fault.Code{vault.PassphraseMissing, vault.PassphraseWrong, vault.KeyringMissing, vault.KeyringChanged}
 
-func canBeAsked(err error) bool { return err != nil && slices.Contains(askable, fault.CodeOf(err)) }
+func canUnlockInInterface(err error) bool {
+	return err != nil && slices.Contains(unlockableCodes, fault.CodeOf(err))
+}
 
-// Locked gives the code of what keeps the data folder shut; "" where it is open.
+// Locked returns the error code that keeps the data folder locked, or "" if it is open.
 func (p *Program) Locked() fault.Code {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return p.shut
+	return p.lockedBy
 }
 
 // NeedsCode reports whether the folder was opened with its recovery code and will need it at the next start, too.
@@ -31,12 +33,12 @@ func (p *Program) NeedsCode() bool {
 	return p.folder.NeedsCode
 }
 
-// Unlock opens an encrypted data folder with what a person gives, and enters its site. Whoever asks has had a new passphrase typed twice. It does nothing where
-// the folder is open.
+// Unlock unlocks an encrypted data folder with what the user entered, and opens its site. The caller has had a new passphrase
+// confirmed. It does nothing if the folder is open.
 func (p *Program) Unlock(ctx context.Context, with api.Unlocking) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.shut == "" {
+	if p.lockedBy == "" {
 		return nil
 	}
 	keys := datafolder.Keys{Keyring: p.config.Keys.Keyring, Passphrase: with.Passphrase, Again: with.Passphrase, Recovery: with.RecoveryCode}
@@ -45,13 +47,13 @@ func (p *Program) Unlock(ctx context.Context, with api.Unlocking) error {
 	}
 	membership, err := enrol.LoadMembership(p.folder.Path("device", "membership.json"))
 	if err == nil {
-		err = p.goOn(ctx, membership)
+		err = p.resumeSite(ctx, membership)
 	}
 	if err != nil {
 		p.folder.Key = nil
 		return err
 	}
-	p.shut = ""
+	p.lockedBy = ""
 	if err := p.drafts.Reopen(p.folder.Key); err != nil { // people can work without them
 		p.config.Log.Warn("what was typed before cannot be read", "error", err)
 	}

@@ -15,13 +15,13 @@ func (s *site) startConnector() error {
 	identity, err := s.program.folder.Device.FileIdentity()
 	s.connector = connector.New(connector.Config{
 		Services: s.services, Store: s.store, CatchUp: s.feed.CatchUp, Identity: identity, Log: s.program.config.Log,
-		Leads: func() bool { return s.sharing.Node().Deciding() },
+		Leads: func() bool { return s.cluster.Node().Deciding() },
 	})
 	s.services.Seal = s.connector.Seal
 	return err
 }
 
-// Connector gives this node's way to other systems. Faults: fault.Unavailable.
+// Connector returns this node's connector to other systems. Faults: fault.Unavailable.
 func (p *Program) Connector() (*connector.Connector, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -31,7 +31,8 @@ func (p *Program) Connector() (*connector.Connector, error) {
 	return p.site.connector, nil
 }
 
-// ScriptOf gives what a token opens, as far as that is agreed. Faults: fault.Forbidden, fault.Unavailable.
+// ScriptOf returns the API as the holder of a token may use it. Only committed tokens count. Faults: fault.Forbidden,
+// fault.Unavailable.
 func (p *Program) ScriptOf(token string) (gateway.Script, error) {
 	node, err := p.Connector()
 	if err != nil {
@@ -46,14 +47,14 @@ func (p *Program) ScriptOf(token string) (gateway.Script, error) {
 
 // HandlerAs returns the API with every request made in the name of person instead of this device's user.
 func (p *Program) HandlerAs(person record.ID) http.Handler {
-	operations, made := p.scripts.Load(person)
+	operations, made := p.handlersByPerson.Load(person)
 	if !made {
-		operations, _ = p.scripts.LoadOrStore(person, api.New(api.Config{Modules: APIModules(), Version: p.config.Version, Program: actingAs{p, person}, Log: p.config.Log}))
+		operations, _ = p.handlersByPerson.LoadOrStore(person, api.New(api.Config{Modules: APIModules(), Version: p.config.Version, Program: actingAs{p, person}, Log: p.config.Log}))
 	}
 	return operations.(http.Handler)
 }
 
-// actingAs is the program for the person of a token.
+// actingAs is the program with every request made in the name of one person.
 type actingAs struct {
 	*Program
 	person record.ID

@@ -1,0 +1,102 @@
+package program
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"io/fs"
+	"os"
+
+	"holdfast/app/api"
+	"holdfast/app/logfile"
+	"holdfast/backend/core/diskfile"
+)
+
+const (
+	// The Go runtime writes its crash output to crashOutputName. The last crash's output is kept in lastCrashName.
+	crashOutputName = "ending"
+	lastCrashName   = logfile.EndedName
+	// crashOutputBytes is allocated in advance, because a full disk is the likeliest cause of a crash.
+	crashOutputBytes = 64 << 10
+)
+
+// The names of the health checks about the last crash.
+const (
+	checkCrashed         = "ended"
+	checkCrashedDiskFull = "ended_full"
+)
+
+// startCrashReporting picks up the output of a previous crash and directs the runtime's crash output to a file. It runs after the store
+// has locked the folder. Its failures are only logged.
+func (s *site) startCrashReporting(context.Context) error {
+	p := s.program
+	if p.config.Crash == nil {
+		return nil
+	}
+	output, err := readCrashOutput(p.folder.Path(crashOutputName))
+	if len(output) > 0 {
+		s.crashWarnings = crashChecks(output)
+		p.config.Log.Error("the program ended by a fault the last time", "file", p.folder.Path(lastCrashName))
+		err = diskfile.Replace(p.folder.Path(lastCrashName), output, 0o600)
+	}
+	if err == nil {
+		err = prepareCrashOutput(p.folder.Path(crashOutputName), p.config.Crash)
+	}
+	if err != nil {
+		p.config.Log.Warn("should the program end by a fault, nothing will say so afterwards", "error", err)
+	}
+	return nil
+}
+
+// readCrashOutput returns what the runtime wrote to the file, which is empty if it did not crash.
+func readCrashOutput(name string) ([]byte, error) {
+	raw, err := os.ReadFile(name)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	}
+	return bytes.TrimRight(raw, "\x00"), err
+}
+
+// prepareCrashOutput creates the file at its full size and hands it to the runtime, which keeps it open.
+func prepareCrashOutput(name string, crash func(*os.File) error) error {
+	file, err := os.Create(name)
+	if err != nil {
+		return err
+	}
+	if _, err = file.Write(make([]byte, crashOutputBytes)); err == nil {
+		_, err = file.Seek(0, 0)
+	}
+	if err == nil {
+		err = errors.Join(file.Sync(), crash(file))
+	}
+	return errors.Join(err, file.Close())
+}
+
+// stopCrashReporting runs after the store has closed, which is the last write through memory maps. It leaves the file, which may belong
+// to the next program by now.
+func (s *site) stopCrashReporting() error {
+	if s.program.config.Crash == nil {
+		return nil
+	}
+	return s.program.config.Crash(nil)
+}
+
+// crashChecks returns the warning for a crash. It recognises a full or failing disk by the signals that memory-mapped files then raise.
+func crashChecks(output []byte) []api.Check {
+	for _, sign := range []string{"SIGBUS", "unexpected fault address", "0xc0000006"} {
+		if bytes.Contains(output, []byte(sign)) {
+			return []api.Check{
+				{
+					Name:     checkCrashedDiskFull,
+					Sentence: "The last time Holdfast ended by itself, because the disk was full or fails. Nothing that was saved is lost. Keep more of the disk free.",
+				},
+			}
+		}
+	}
+	return []api.Check{
+		{
+			Name:     checkCrashed,
+			Sentence: "The last time Holdfast ended by a fault. Nothing that was saved is lost. What it said is in the file " + lastCrashName + " of the data folder; please report it.",
+		},
+	}
+}

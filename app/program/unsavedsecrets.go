@@ -1,0 +1,53 @@
+package program
+
+import (
+	"bytes"
+
+	"holdfast/app/drafts"
+	"holdfast/app/vault"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/desk"
+	"holdfast/sync/enrol"
+)
+
+// Unwritten returns the secrets that were created here and that nobody has confirmed writing down. It leaves out secrets that were
+// replaced since, and a recovery key that is not committed yet.
+func (p *Program) Unwritten() (drafts.Secrets, error) {
+	s := p.currentSite()
+	if s == nil {
+		return drafts.Secrets{}, nil // an unfinished first run creates new ones
+	}
+	saved, err := p.drafts.Unwritten()
+	if err != nil || saved.None() {
+		return saved, err
+	}
+	if saved.RecoveryCode != "" {
+		if _, err := vault.Open(p.config.Data, vault.Means{Recovery: saved.RecoveryCode}); fault.Is(err, vault.RecoveryWrong) {
+			saved.RecoveryCode = ""
+		}
+	}
+	if saved.RecoveryKey == "" {
+		return saved, nil
+	}
+	recipient, err := desk.BackupRecipient(s.store)
+	if err != nil {
+		return drafts.Secrets{}, err
+	}
+	key, err := enrol.ParseRecoveryKey(saved.RecoveryKey)
+	if err != nil {
+		return drafts.Secrets{}, err
+	}
+	if own, err := key.PublicKey(); err != nil || !bytes.Equal(own, recipient) {
+		saved.RecoveryKey = ""
+		return saved, fault.Wrap(err, fault.Internal, "program.Unwritten", "The recovery key cannot be compared with the cluster's.")
+	}
+	return saved, nil
+}
+
+// secretsToWriteDown returns the secrets that the first run keeps until they are written down.
+func secretsToWriteDown(keep bool, recoveryCode string) drafts.Secrets {
+	if !keep {
+		return drafts.Secrets{}
+	}
+	return drafts.Secrets{RecoveryCode: recoveryCode}
+}
