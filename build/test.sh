@@ -125,7 +125,7 @@ stage_plodding() {
   mapfile -t alone < <(go list ./... | grep -E "$orderly")
   mapfile -t plod < <(grep -rlE --include='*_test.go' "^func Test[A-Za-z0-9]*($plodding)" ./app ./backend ./sync | xargs dirname | sort -u | grep -vE "$orderly")
   export CGO_ENABLED=0
-  go_test "${alone[@]}" && go_test -run "$plodding" "${plod[@]}" && go_test -tags specimen -run 'OfLoans' ./app/importtests
+  go_test "${alone[@]}" && go_test -run "$plodding" "${plod[@]}" && go_test -tags specimen ./backend/itsm/loan
 }
 stage_scenarios() { CGO_ENABLED=0 go test -vet=off -v -parallel 2 -count=1 -timeout 24m ./app/scenario/...; }
 

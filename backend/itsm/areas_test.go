@@ -1,11 +1,8 @@
 package itsm_test
 
 import (
-	"os"
-	"strings"
 	"testing"
 
-	"holdfast/backend/core/testinput"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
@@ -38,23 +35,5 @@ func TestTheAreasAreWhole(t *testing.T) {
 		if _, has := kind.Field(trait.FieldWatchers); kind.Has(trait.Discussed) && !has {
 			t.Errorf("nobody can watch what is said of a %s", kind.Name)
 		}
-	}
-}
-
-// The manual's example of a kind is the one that is compiled.
-func TestTheManualShowsTheCompiledExample(t *testing.T) {
-	code, err := os.ReadFile("specimen.go")
-	if err != nil {
-		t.Fatal(err)
-	}
-	manual, err := os.ReadFile(testinput.Repository("build/docs/architecture.md"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	squeezed := func(text string) string { return strings.Join(strings.Fields(text), " ") }
-	_, example, _ := strings.Cut(string(code), "return []area{{")
-	example, _, _ = strings.Cut(example, "\n\t}}\n}")
-	if !strings.Contains(squeezed(string(manual)), squeezed(example)) {
-		t.Error("architecture.md shows another definition than backend/area/specimen.go")
 	}
 }

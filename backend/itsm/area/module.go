@@ -2,12 +2,15 @@
 package area
 
 import (
+	"io/fs"
+
 	"holdfast/app/api"
 	"holdfast/app/configsync"
 	"holdfast/app/projection"
 	"holdfast/app/scheduler"
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/config"
+	"holdfast/backend/service/metrics"
 )
 
 // Module is everything that one ITSM area adds to the program. Every part is optional.
@@ -32,4 +35,11 @@ type Module struct {
 
 	// Occurrences lets the form of a configuration file preview the schedule that the file defines. The key is the file's folder.
 	Occurrences map[string]configsync.Occurrences
+
+	// Metrics are offered in reports and dashboards beside the standard ones. Their data comes from Desk.Facts.
+	Metrics []*metrics.Figure
+
+	// Sample holds the area's part of the sample organisation: its last days in sample/*.yaml, and the events of its three-year
+	// history in sample/past/*.yaml. The files of all areas are read in the order of their names.
+	Sample fs.FS
 }

@@ -48,7 +48,7 @@ const (
 // QuestionFields gives those with which a record asks for a figure.
 func QuestionFields(required bool) []record.Definition {
 	var all []record.Choice
-	for _, f := range metrics.Definitions {
+	for _, f := range metrics.All() {
 		all = append(all, record.Choice{Key: f.Name, Label: f.Label})
 	}
 	fields := []record.Definition{

@@ -1,10 +1,13 @@
 package sample
 
 import (
+	_ "embed"
 	"errors"
 	"math/rand/v2"
 	"slices"
 	"time"
+
+	"github.com/goccy/go-yaml"
 
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/identity"
@@ -30,8 +33,8 @@ func GeneratePast(d *desk.Desk, actor desk.Actor, past Past, keep func([]record.
 	}
 	c := &chronicle{sampler: pack.sampler(past.Language, past.Now), tickets: past.Tickets, dice: rand.New(rand.NewPCG(past.Seed, 0))}
 	story, noStory := readStory("sample/*.yaml")
-	events, noEvents := readStory("sample/past/events/*.yaml")
-	if err := errors.Join(noStory, noEvents, readSample("sample/past/words.yaml", &c.words)); err != nil {
+	events, noEvents := readStory("sample/past/*.yaml")
+	if err := errors.Join(noStory, noEvents, yaml.UnmarshalWithOptions(pastVocabulary, &c.words, yaml.Strict())); err != nil {
 		return err
 	}
 	// People come before what names them, and the last days after the years before, so that numbers rise with time.
@@ -73,3 +76,8 @@ func (s *starter) handOver(keep func([]record.Draft) error) error {
 	s.drafts = nil
 	return keep(drafts)
 }
+
+// pastVocabulary holds the names and texts from which the history is drawn.
+//
+//go:embed pastwords.yaml
+var pastVocabulary []byte

@@ -3,7 +3,6 @@ package sample
 
 import (
 	"cmp"
-	"embed"
 	"fmt"
 	"io/fs"
 	"maps"
@@ -21,13 +20,9 @@ import (
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm"
 	"holdfast/backend/itsm/ticket"
 )
-
-// sampleFiles are a small organisation at work, told in one file an area. An area that comes adds its file; nothing else is needed.
-//
-//go:embed sample
-var sampleFiles embed.FS
 
 // sampleRecord is a record of the story: a new one, or a change of one that the starter pack brings. A value is a word, "@" and the key of another record, a
 // list, or {en: …, de: …}.
@@ -83,27 +78,34 @@ func (s *starter) sampler(language string, now time.Time) *sampler {
 	return told
 }
 
+// readStory reads the records in all areas' sample files that match a pattern, in the order of the files' names.
 func readStory(pattern string) (story []sampleRecord, err error) {
-	files, err := fs.Glob(sampleFiles, pattern)
-	for _, file := range files {
-		var part []sampleRecord
-		if err := readSample(file, &part); err != nil {
+	contents := map[string][]byte{}
+	for _, module := range itsm.Areas() {
+		if module.Sample == nil {
+			continue
+		}
+		files, err := fs.Glob(module.Sample, pattern)
+		if err != nil {
 			return nil, err
+		}
+		for _, file := range files {
+			if contents[file] != nil {
+				return nil, fmt.Errorf("two areas have a sample file called %s", file)
+			}
+			if contents[file], err = fs.ReadFile(module.Sample, file); err != nil {
+				return nil, err
+			}
+		}
+	}
+	for _, file := range slices.Sorted(maps.Keys(contents)) {
+		var part []sampleRecord
+		if err := yaml.UnmarshalWithOptions(contents[file], &part, yaml.Strict()); err != nil {
+			return nil, fmt.Errorf("%s: %w", file, err)
 		}
 		story = append(story, part...)
 	}
-	return story, err
-}
-
-func readSample(file string, into any) error {
-	raw, err := sampleFiles.ReadFile(file)
-	if err == nil {
-		err = yaml.UnmarshalWithOptions(raw, into, yaml.Strict())
-	}
-	if err != nil {
-		return fmt.Errorf("%s: %w", file, err)
-	}
-	return nil
+	return story, nil
 }
 
 // name gives records their ids before any is told, so that they may name each other.

@@ -38,7 +38,7 @@ var tickets = []Dimension{
 
 func with(own Dimension) []Dimension { return append([]Dimension{own}, tickets...) }
 
-var Definitions = []*Figure{
+var definitions = []*Figure{
 	{"created", "Created", Count, Created, 0, tickets,
 		"Incidents and requests that were opened in the period."},
 	{"resolved", "Resolved", Count, Resolved, 0, tickets,
@@ -82,11 +82,11 @@ var Definitions = []*Figure{
 }
 
 // All gives the figures. Nobody may change them.
-func All() []*Figure { return Definitions }
+func All() []*Figure { return definitions }
 
 // Names gives what scripts call them.
 func Names() (names []string) {
-	for _, f := range Definitions {
+	for _, f := range definitions {
 		names = append(names, f.Name)
 	}
 	return names
@@ -95,7 +95,7 @@ func Names() (names []string) {
 // Called gives one by its name. Faults: fault.NotFound.
 func Called(name string) (*Figure, error) {
 	if at := slices.Index(Names(), strings.ReplaceAll(strings.ToLower(name), "-", "_")); at >= 0 {
-		return Definitions[at], nil
+		return definitions[at], nil
 	}
 	return nil, fault.Newf(fault.NotFound, "figure.Called", "There is no figure called %q. There are: %s.", name, strings.Join(Names(), ", "))
 }
@@ -121,4 +121,15 @@ func (f *Figure) Timed() bool { return f.Unit == Minutes || f.Unit == Millisecon
 // Reaches reports whether a value is as good as a target. Where neither way is better, the target is an upper limit.
 func (f *Figure) Reaches(value, target float64) bool {
 	return value == target || (value > target) == (f.Better == More)
+}
+
+// Register adds the metrics of an area to the standard ones. It must be called during package initialisation, because kinds and the
+// configuration's schema list the metrics. It panics if a name is taken or a metric does not count AreaEvent.
+func Register(added ...*Figure) {
+	for _, metric := range added {
+		if metric.Of != AreaEvent || slices.Contains(Names(), metric.Name) {
+			panic("metrics: " + metric.Name + " must have a new name and count AreaEvent")
+		}
+		definitions = append(definitions, metric)
+	}
 }

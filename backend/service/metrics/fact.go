@@ -94,6 +94,8 @@ const (
 	// No metric counts these two. They mark archived records that the costs and charges of earlier months depend on.
 	InputArchived
 	PersonArchived
+	// AreaEvent is the event of every metric that an area registers. Point.Clock holds the name of the metric.
+	AreaEvent
 )
 
 // Point is one thing that happened. Instants are Unix milliseconds.
@@ -149,4 +151,9 @@ func Whether(so bool) int64 {
 		return 1
 	}
 	return 0
+}
+
+// AddEvent adds a data point for a metric that an area has registered.
+func (f *Fact) AddEvent(metric *Figure, at time.Time, value int64) {
+	f.Add(Point{What: AreaEvent, Clock: metric.Name, At: at.UnixMilli(), Value: value})
 }

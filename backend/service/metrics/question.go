@@ -94,6 +94,9 @@ func (w *walk) each(take func(row string, f *Packed, p *Point)) {
 			continue
 		}
 		for p = range w.facts.Points(f, w.Of) {
+			if w.Of == AreaEvent && p.Clock != w.Name {
+				continue
+			}
 			if p.At < w.to && (p.At >= w.from || p.What == Open) && w.wanted(w.ofPoints, f, &p) {
 				w.place(f, &p, take)
 			}

@@ -6,7 +6,7 @@ import { TicketList } from '../pages/ticketList';
 import { surroundings } from '../support/environment';
 import { expect, journey } from '../support/world';
 
-// A loan is a definition in backend/area/specimen.go and nothing else.
+// Loans exist only in backend/itsm/loan. The interface has no code for them.
 journey.use({ program: surroundings().specimen });
 
 const table = [

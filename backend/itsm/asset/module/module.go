@@ -2,6 +2,8 @@
 package module
 
 import (
+	"embed"
+
 	"holdfast/backend/engine/config"
 	"holdfast/backend/itsm/area"
 	"holdfast/backend/itsm/asset/assetconfig"
@@ -9,15 +11,16 @@ import (
 	assetservice "holdfast/backend/itsm/asset/service"
 )
 
+//go:embed sample
+var sample embed.FS
+
 // Module returns everything that the asset area adds to the program.
 func Module() area.Module {
 	return area.Module{
-		Desk: assetservice.Module(),
-
-		API: assetapi.Module(),
-
-		Config: []config.Section{assetconfig.Section()},
-
+		Desk:           assetservice.Module(),
+		API:            assetapi.Module(),
+		Config:         []config.Section{assetconfig.Section()},
 		ExtendRulebook: assetservice.ExtendRulebook,
+		Sample:         sample,
 	}
 }

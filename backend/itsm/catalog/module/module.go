@@ -2,21 +2,23 @@
 package module
 
 import (
+	"embed"
+
 	"holdfast/app/projection"
 	"holdfast/backend/itsm/area"
 	catalogapi "holdfast/backend/itsm/catalog/httpapi"
 	catalogservice "holdfast/backend/itsm/catalog/service"
 )
 
+//go:embed sample
+var sample embed.FS
+
 // Module returns everything that the catalog area adds to the program.
 func Module() area.Module {
 	return area.Module{
-		Desk: catalogservice.Module(),
-
-		API: catalogapi.Module(),
-
-		// config
-
-		Lists: projection.Module{MetricInputs: catalogservice.SLAAssignments},
+		Desk:   catalogservice.Module(),
+		API:    catalogapi.Module(),
+		Lists:  projection.Module{MetricInputs: catalogservice.SLAAssignments},
+		Sample: sample,
 	}
 }

@@ -2,6 +2,8 @@
 package module
 
 import (
+	"embed"
+
 	"holdfast/app/configsync"
 	"holdfast/backend/engine/config"
 	"holdfast/backend/itsm/area"
@@ -10,16 +12,17 @@ import (
 	changeservice "holdfast/backend/itsm/change/service"
 )
 
+//go:embed sample
+var sample embed.FS
+
 // Module returns everything that the change area adds to the program.
 func Module() area.Module {
 	return area.Module{
-		Desk: changeservice.Module(),
-
-		API: changeapi.Module(),
-
-		Config: []config.Section{changeconfig.Section()},
-
+		Desk:           changeservice.Module(),
+		API:            changeapi.Module(),
+		Config:         []config.Section{changeconfig.Section()},
 		ExtendRulebook: changeservice.ExtendRulebook,
 		Occurrences:    map[string]configsync.Occurrences{"changes/periods": changeapi.UpcomingPeriods},
+		Sample:         sample,
 	}
 }

@@ -2,6 +2,8 @@
 package module
 
 import (
+	"embed"
+
 	"holdfast/backend/engine/config"
 	"holdfast/backend/itsm/area"
 	"holdfast/backend/itsm/finance/financeconfig"
@@ -9,15 +11,15 @@ import (
 	financeservice "holdfast/backend/itsm/finance/service"
 )
 
+//go:embed sample
+var sample embed.FS
+
 // Module returns everything that the finance area adds to the program.
 func Module() area.Module {
 	return area.Module{
-		Desk: financeservice.Module(),
-
-		API: financeapi.Module(),
-
+		Desk:   financeservice.Module(),
+		API:    financeapi.Module(),
 		Config: []config.Section{financeconfig.Section()},
-
-		// jobs
+		Sample: sample,
 	}
 }

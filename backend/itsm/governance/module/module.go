@@ -2,6 +2,8 @@
 package module
 
 import (
+	"embed"
+
 	"holdfast/backend/engine/config"
 	"holdfast/backend/itsm/area"
 	"holdfast/backend/itsm/governance/governanceconfig"
@@ -9,15 +11,15 @@ import (
 	governanceservice "holdfast/backend/itsm/governance/service"
 )
 
+//go:embed sample
+var sample embed.FS
+
 // Module returns everything that the governance area adds to the program.
 func Module() area.Module {
 	return area.Module{
-		Desk: governanceservice.Module(),
-
-		API: governanceapi.Module(),
-
+		Desk:   governanceservice.Module(),
+		API:    governanceapi.Module(),
 		Config: []config.Section{governanceconfig.Section()},
-
-		// jobs
+		Sample: sample,
 	}
 }

@@ -11,11 +11,6 @@ import (
 func Module() area.Module {
 	return area.Module{
 		Desk: integrationservice.Module(),
-
-		API: integrationapi.Module(),
-
-		// config
-
-		// jobs
+		API:  integrationapi.Module(),
 	}
 }

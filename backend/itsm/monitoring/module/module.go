@@ -11,11 +11,7 @@ import (
 func Module() area.Module {
 	return area.Module{
 		Desk: monitoringservice.Module(),
-
-		API: monitoringapi.Module(),
-
-		// config
-
+		API:  monitoringapi.Module(),
 		Jobs: monitoringservice.Jobs(),
 	}
 }

@@ -2,6 +2,8 @@
 package module
 
 import (
+	"embed"
+
 	"holdfast/backend/engine/config"
 	"holdfast/backend/itsm/area"
 	peopleapi "holdfast/backend/itsm/people/httpapi"
@@ -9,15 +11,15 @@ import (
 	peopleservice "holdfast/backend/itsm/people/service"
 )
 
+//go:embed sample
+var sample embed.FS
+
 // Module returns everything that the people area adds to the program.
 func Module() area.Module {
 	return area.Module{
-		Desk: peopleservice.Module(),
-
-		API: peopleapi.Module(),
-
+		Desk:   peopleservice.Module(),
+		API:    peopleapi.Module(),
 		Config: []config.Section{peopleconfig.Section()},
-
-		// jobs
+		Sample: sample,
 	}
 }

@@ -2,20 +2,21 @@
 package module
 
 import (
+	"embed"
+
 	"holdfast/backend/itsm/area"
 	problemapi "holdfast/backend/itsm/problem/httpapi"
 	problemservice "holdfast/backend/itsm/problem/service"
 )
 
+//go:embed sample
+var sample embed.FS
+
 // Module returns everything that the problem area adds to the program.
 func Module() area.Module {
 	return area.Module{
-		Desk: problemservice.Module(),
-
-		API: problemapi.Module(),
-
-		// config
-
-		// jobs
+		Desk:   problemservice.Module(),
+		API:    problemapi.Module(),
+		Sample: sample,
 	}
 }

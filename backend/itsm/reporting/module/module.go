@@ -11,11 +11,6 @@ import (
 func Module() area.Module {
 	return area.Module{
 		Desk: reportingservice.Module(),
-
-		API: reportingapi.Module(),
-
-		// config
-
-		// jobs
+		API:  reportingapi.Module(),
 	}
 }

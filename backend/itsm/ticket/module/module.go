@@ -2,6 +2,8 @@
 package module
 
 import (
+	"embed"
+
 	"holdfast/backend/engine/config"
 	"holdfast/backend/itsm/area"
 	ticketapi "holdfast/backend/itsm/ticket/httpapi"
@@ -9,16 +11,17 @@ import (
 	"holdfast/backend/itsm/ticket/ticketconfig"
 )
 
+//go:embed sample
+var sample embed.FS
+
 // Module returns everything that the ticket area adds to the program.
 func Module() area.Module {
 	return area.Module{
-		Desk: ticketservice.Module(),
-
-		API: ticketapi.Module(),
-
+		Desk:   ticketservice.Module(),
+		API:    ticketapi.Module(),
 		Config: []config.Section{ticketconfig.Section()},
-
-		Jobs:  ticketservice.Jobs(),
-		Lists: ticketservice.Lists(),
+		Jobs:   ticketservice.Jobs(),
+		Lists:  ticketservice.Lists(),
+		Sample: sample,
 	}
 }

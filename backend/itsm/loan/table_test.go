@@ -1,6 +1,6 @@
 //go:build specimen
 
-package importtests_test
+package loan_test
 
 import (
 	"strings"

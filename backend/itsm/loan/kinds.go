@@ -1,0 +1,41 @@
+package loan
+
+import (
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+)
+
+// Kind is the name of the area's only kind.
+const Kind = "loan"
+
+const (
+	fieldBorrower = "borrower"
+	fieldBackOn   = "back_on"
+	fieldDeposit  = "deposit"
+
+	stateOut  = "out"
+	stateBack = "back"
+)
+
+func kinds() []record.Kind {
+	return []record.Kind{trait.Compose(record.Kind{
+		Name: Kind, Label: "Loan", Prefix: "LOA", Title: trait.FieldTitle, Like: "ticket",
+		Fields: []record.Definition{
+			{Name: fieldBorrower, Label: "Borrower", Rule: record.RuleRegister, Type: record.TypeRef, Target: "person", Facet: true},
+			{Name: fieldBackOn, Label: "Back on", Rule: record.RuleRegister, Type: record.TypeInstant},
+			{Name: fieldDeposit, Label: "Deposit", Rule: record.RuleRegister, Type: record.TypeMoney},
+		},
+	}, trait.Numbered, trait.Titled, trait.Staged, trait.Tagged, trait.Discussed, trait.Linked)}
+}
+
+func workflows() []workflow.Definition {
+	return []workflow.Definition{{
+		Kind: Kind,
+		States: []workflow.State{
+			{Key: stateOut, Label: "Lent out", Phase: workflow.Open, Initial: true, Required: []string{trait.FieldTitle, fieldBorrower}},
+			{Key: stateBack, Label: "Back", Phase: workflow.Closed},
+		},
+		Transitions: []workflow.Transition{{From: stateOut, To: stateBack, Label: "Take back"}},
+	}}
+}

@@ -1,0 +1,28 @@
+package loan
+
+import (
+	"context"
+	"net/http"
+	"slices"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+)
+
+// OverdueLoans is the response of GET /loans/overdue.
+type OverdueLoans struct {
+	Loans []api.LinkedView `json:"loans"`
+}
+
+func registerRoutes(router huma.API, server *api.Server) {
+	api.Handle(router, http.MethodGet, "/loans/overdue", "overdue-loans", "The loans that are overdue", api.WithReading(server, listOverdue))
+}
+
+func listOverdue(_ context.Context, r *api.Reading, _ *api.None) (OverdueLoans, error) {
+	out := r.Shelf.All(Kind, map[string][]string{trait.FieldStatus: {stateOut}})
+	overdue := slices.DeleteFunc(out, func(state *record.State) bool { return !isOverdue(state, r.AsOf) })
+	return OverdueLoans{Loans: r.LinkedViews(overdue)}, nil
+}

@@ -1,0 +1,24 @@
+package loan
+
+import (
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+)
+
+// refuseNegativeDeposit is a guard. Guards see the edits of every kind, so it checks the field and not only the value.
+func refuseNegativeDeposit(c *desk.GuardContext) (*record.Reason, error) {
+	if c.Given[fieldDeposit].AsInteger() < 0 {
+		return desk.Invalid("A deposit cannot be negative. Enter the amount that the borrower paid."), nil
+	}
+	return nil, nil
+}
+
+// watchAsBorrower is an effect: whoever is named as the borrower watches the loan, and so is notified of its replies.
+func watchAsBorrower(c *desk.EffectContext) []record.Mutation {
+	borrower := c.Given[fieldBorrower]
+	if c.State.Kind != Kind || len(borrower) == 0 || c.Edit.Action == desk.ActionImport {
+		return nil
+	}
+	return []record.Mutation{{Op: record.OpAdd, Record: c.State.ID, Field: trait.FieldWatchers, Value: borrower}}
+}
