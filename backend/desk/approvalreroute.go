@@ -20,29 +20,29 @@ const (
 	ActionReassign = "reassign" // by an administrator
 )
 
-// Reroutes gives the system's edits that pass the pending approvals of inactive people on to others, and route approvals without an
-// approver once somebody is eligible.
+// RerouteEdits returns the system edits that pass the pending approvals of inactive people on to others, and that route approvals
+// without an approver once somebody is eligible.
 func (d Approvals) Reroutes() ([]record.Draft, error) {
 	var drafts []record.Draft
-	shelf := d.AgreedShelf()
+	records := d.AgreedShelf()
 	for _, kind := range d.Kinds().Having(trait.Approved) {
 		states := d.decisionStates(kind)
 		if len(states) == 0 {
 			continue
 		}
-		for _, state := range shelf.All(kind, map[string][]string{trait.FieldStatus: states}) {
+		for _, state := range records.All(kind, map[string][]string{trait.FieldStatus: states}) {
 			if m, needed := d.Decider().reroute(d.store, state); needed {
 				drafts = append(drafts, SystemDraft(state.Space, ActionReroute, []record.Mutation{m}))
 			}
 		}
 	}
-	return drafts, shelf.Err()
+	return drafts, records.Err()
 }
 
-// decisionStates gives the states in which records of a kind may wait for approval.
+// decisionStates returns the states in which records of a kind may wait for approval.
 func (d Approvals) decisionStates(kind string) (keys []string) {
-	machine, alive := d.Machine(kind)
-	if !alive {
+	machine, hasWorkflow := d.Machine(kind)
+	if !hasWorkflow {
 		return nil
 	}
 	for _, state := range machine.States() {
@@ -53,20 +53,20 @@ func (d Approvals) decisionStates(kind string) (keys []string) {
 	return keys
 }
 
-// pendingRound gives the round that a record waits for, or nil.
+// pendingRound returns the approval round that a record is waiting for, or nil.
 func (d Approvals) pendingRound(r record.Reader, state *record.State) *approval.Round {
-	if state == nil || state.Archived || !d.deciding(state) || d.IsWorkedOnElsewhere(r, state) {
+	if state == nil || state.Archived || !d.awaitsApproval(state) || d.IsWorkedOnElsewhere(r, state) {
 		return nil
 	}
 	return approval.RoundOn(state)
 }
 
-// unfilledGroup gives the first binding group of a record's policy if nobody in the round can decide, and nil otherwise.
+// unfilledGroup returns the first binding group of a record's approval policy if nobody in the round can decide, and nil otherwise.
 func (d Approvals) unfilledGroup(state *record.State, round *approval.Round) *approval.Asked {
 	if approval.CanDecide(round.Groups) {
 		return nil
 	}
-	if policy := d.approvers(state); policy != nil {
+	if policy := d.approvalPolicy(state); policy != nil {
 		if at := slices.IndexFunc(policy.Groups, func(group approval.Asked) bool { return !group.Advisory }); at >= 0 {
 			return &policy.Groups[at]
 		}
@@ -74,7 +74,7 @@ func (d Approvals) unfilledGroup(state *record.State, round *approval.Round) *ap
 	return nil
 }
 
-// reroute gives the entry that amends a record's round, and reports whether its approvers have to change.
+// reroute returns the mutation that amends a record's approval round, and reports whether its approvers have to change.
 func (d *Decider) reroute(r record.Reader, state *record.State) (record.Mutation, bool) {
 	round := d.desk.Approvals().pendingRound(r, state)
 	if round == nil {
@@ -85,7 +85,7 @@ func (d *Decider) reroute(r record.Reader, state *record.State) (record.Mutation
 	result := approval.Tally(round, approval.VotesOn(state))
 	groups, changed := approval.Reroute(round, &result, d.substitutes(r, state, yes))
 	if d.desk.Approvals().unfilledGroup(state, round) != nil {
-		if eligible := d.eligibleGroups(r, state, *round, d.desk.Approvals().approvers(state), yes); approval.CanDecide(eligible) {
+		if eligible := d.eligibleGroups(r, state, *round, d.desk.Approvals().approvalPolicy(state), yes); approval.CanDecide(eligible) {
 			groups, changed = eligible, true
 		}
 	}
@@ -93,44 +93,46 @@ func (d *Decider) reroute(r record.Reader, state *record.State) (record.Mutation
 	return roundEntry(state, &amended), changed
 }
 
+// roundEntry returns the mutation that appends an approval round to a record.
 func roundEntry(state *record.State, round *approval.Round) record.Mutation {
 	return record.Mutation{Op: record.OpAppend, Record: state.ID, Field: trait.FieldApprovals, Item: round.ID, Value: round.Entry()}
 }
 
-// obsoleteReroute reports whether a proposed reroute is no longer the one that the record needs.
-func (d *Decider) obsoleteReroute(r record.Reader, state *record.State, e *record.Edit) bool {
+// isRerouteObsolete reports whether a proposed reroute is no longer the one that the record needs.
+func (d *Decider) isRerouteObsolete(r record.Reader, state *record.State, e *record.Edit) bool {
 	m, needed := d.reroute(r, state)
 	return !needed || !m.Value.Equal(e.Mutations[0].Value)
 }
 
-// substitutes names who replaces an inactive approver: their deputy, then whoever the group names today, such as a service's new owner,
-// and finally everybody whose role may take the step.
+// substitutes says who replaces an inactive approver: their deputy, then whoever the group names today, such as a service's new owner,
+// and finally everybody whose role may take the approving transition.
 func (d *Decider) substitutes(r record.Reader, state *record.State, yes workflow.Transition) approval.Substitutes {
 	return approval.Substitutes{
 		Inactive: func(person record.ID) bool { return isInactive(r, person) },
 		For: func(group *approval.Group, person record.ID) []record.ID {
-			candidates := standIns(r, state, person)
-			if policy := d.desk.Approvals().approvers(state); policy != nil {
+			candidates := deputiesOf(r, state, person)
+			if policy := d.desk.Approvals().approvalPolicy(state); policy != nil {
 				for i := range policy.Groups {
 					if asked := &policy.Groups[i]; asked.Label == group.Label && asked.Label != "" {
-						candidates = append(candidates, d.called(r, state, asked)...)
+						candidates = append(candidates, d.resolveApprovers(r, state, asked)...)
 					}
 				}
 			}
 			return WithoutInactive(r, candidates)
 		},
-		Fallback: func() []record.ID { return d.entitled(r, yes) },
+		Fallback: func() []record.ID { return d.peopleAllowedTo(r, yes) },
 	}
 }
 
-// entitled gives the active people whose role may take a step.
-func (d *Decider) entitled(r record.Reader, step workflow.Transition) (found []record.ID) {
+// peopleAllowedTo returns the active people who have one of the roles that a transition is restricted to.
+func (d *Decider) peopleAllowedTo(r record.Reader, step workflow.Transition) (found []record.ID) {
 	for _, role := range step.Roles {
-		found = append(found, d.holders(r, role)...)
+		found = append(found, d.peopleWithRole(r, role)...)
 	}
 	return found
 }
 
+// WithoutInactive removes inactive and archived people from ids, in place.
 func WithoutInactive(r record.Reader, ids []record.ID) []record.ID {
 	return slices.DeleteFunc(ids, func(id record.ID) bool { return isInactive(r, id) })
 }
@@ -154,19 +156,19 @@ func (d Approvals) Reassign(ctx context.Context, actor Actor, id, from, to recor
 	return d.Change(ctx, actor, Intent{Record: id, Action: ActionReassign, Mutations: []record.Mutation{m}})
 }
 
-// reassignment gives the entry that amends a record's round, or the reason why the approval cannot be reassigned.
+// reassignment returns the mutation that moves an approval from one person to another, or the reason why it cannot be reassigned.
 func (d Approvals) reassignment(r record.Reader, state *record.State, item, from, to record.ID) (record.Mutation, *record.Reason) {
 	refuse := func(code fault.Code, sentence string) (record.Mutation, *record.Reason) {
 		return record.Mutation{}, &record.Reason{Code: string(code), Sentence: sentence}
 	}
 	round := d.pendingRound(r, state)
 	if round == nil {
-		return refuse(RoundClosed, notPending)
+		return refuse(RoundClosed, notPendingMessage)
 	}
 	unfilled := d.unfilledGroup(state, round)
 	assigns := from == (record.ID{}) && unfilled != nil
 	if result := approval.Tally(round, approval.VotesOn(state)); !assigns && !slices.Contains(result.Open(), from) {
-		return refuse(RoundClosed, notPending)
+		return refuse(RoundClosed, notPendingMessage)
 	}
 	if person, err := r.Committed(to); err != nil || person == nil || person.Kind != identity.Person || !identity.Works(person) {
 		return refuse(fault.Invalid, "The new approver must be an active person.")
@@ -185,20 +187,20 @@ func (d Approvals) reassignment(r record.Reader, state *record.State, item, from
 	return roundEntry(state, &amended), nil
 }
 
-const notPending = "This approval is no longer pending. Check who the record is waiting for now."
+const notPendingMessage = "This approval is no longer pending. Check who the record is waiting for now."
 
-// reassigns reports whether a mutation reassigns an approval, which is the only way in which people add a round.
-func reassigns(action string, m *record.Mutation) bool {
+// isReassignment reports whether a mutation reassigns an approval, which is the only way in which people add a round.
+func isReassignment(action string, m *record.Mutation) bool {
 	return action == ActionReassign && m.Field == trait.FieldApprovals && m.Op == record.OpAppend
 }
 
-// invalidReassignment refuses a person's approval round unless it is a valid reassignment of the current one.
-func (d Approvals) invalidReassignment(r record.Reader, m *record.Mutation) (*record.Reason, error) {
+// validateReassignment refuses a person's approval round unless it is a valid reassignment of the current one.
+func (d Approvals) validateReassignment(r record.Reader, m *record.Mutation) (*record.Reason, error) {
 	state, err := r.Committed(m.Record)
 	if err != nil {
 		return nil, err
 	}
-	outdated := &record.Reason{Code: string(RoundClosed), Sentence: notPending}
+	outdated := &record.Reason{Code: string(RoundClosed), Sentence: notPendingMessage}
 	round := d.pendingRound(r, state)
 	if round == nil {
 		return outdated, nil

@@ -11,11 +11,12 @@ import (
 	"holdfast/backend/service/form"
 )
 
-// approvers gives who decides on what a record asks for with its form, or on any record of its kind; nil: whoever may take the step.
-func (d Approvals) approvers(state *record.State) *approval.Policy {
+// approvalPolicy returns who approves a record: the policy of its request form, or else that of its kind, without the groups that do
+// not apply. It returns nil if there is no policy; whoever may take the transition then decides.
+func (d Approvals) approvalPolicy(state *record.State) *approval.Policy {
 	if filled := d.FormOf(state); filled != nil {
 		policy := filled.Approvers(state.Shown(trait.FieldDescription).AsText())
-		if policy == nil && !neededApproval(state) {
+		if policy == nil && !everHadApprovers(state) {
 			return &approval.Policy{} // a form without an approval block asks nobody
 		}
 		return policy
@@ -32,51 +33,52 @@ func (d Approvals) approvers(state *record.State) *approval.Policy {
 	return &asked
 }
 
-// neededApproval reports whether approvers were ever asked about a record. Switching it to a form without approval does not bypass them.
-func neededApproval(state *record.State) bool {
+// everHadApprovers reports whether approvers were ever asked about a record. Switching it to a form without approval does not bypass
+// them.
+func everHadApprovers(state *record.State) bool {
 	return slices.ContainsFunc(state.Fields[trait.FieldApprovals].Items, func(item record.Item) bool {
 		return len(approval.RoundIn(item.ID, item.Value).Groups) > 0
 	})
 }
 
-// needsNoApproval reports whether nobody is asked about a record as it stands.
+// needsNoApproval reports whether a record has an approval policy that asks nobody, given its current values.
 func (d Approvals) needsNoApproval(state *record.State) bool {
-	policy := d.approvers(state)
+	policy := d.approvalPolicy(state)
 	return policy != nil && len(policy.Groups) == 0
 }
 
-// called gives the people whom a form means, as they are known now.
-func (d *Decider) called(r record.Reader, state *record.State, asked *approval.Asked) []record.ID {
+// resolveApprovers returns the people whom an approver group of the configuration currently stands for.
+func (d *Decider) resolveApprovers(r record.Reader, state *record.State, asked *approval.Asked) []record.ID {
 	var found []record.ID
 	if asked.Owner {
-		for _, service := range namedOn(r, state, trait.FieldService, trait.FieldServices, d.desk.RulesOf(state.Kind).Approval.SubjectField) {
+		for _, service := range referencedRecords(r, state, trait.FieldService, trait.FieldServices, d.desk.RulesOf(state.Kind).Approval.SubjectField) {
 			found = append(found, service.Shown(trait.FieldOwner).AsRef())
 		}
 	}
 	if asked.AssetOwner {
-		for _, owned := range namedOn(r, state, trait.FieldAssets) {
+		for _, owned := range referencedRecords(r, state, trait.FieldAssets) {
 			found = append(found, owned.Shown(trait.FieldOwner).AsRef())
 		}
 	}
 	if asked.Colleagues {
-		found = append(found, d.team(r, state.Shown(trait.FieldTeam).AsRef())...)
+		found = append(found, d.teamMembers(r, state.Shown(trait.FieldTeam).AsRef())...)
 	}
 	if asked.Role != "" {
-		found = append(found, d.holders(r, asked.Role)...)
+		found = append(found, d.peopleWithRole(r, asked.Role)...)
 	}
 	if asked.Team != "" {
-		found = append(found, d.members(r, asked.File, asked.Team)...)
+		found = append(found, d.membersOfNamedTeam(r, asked.File, asked.Team)...)
 	}
 	if len(asked.People) > 0 {
-		found = append(found, d.persons(r, nil, func(person *record.State) bool {
+		found = append(found, d.activePeople(r, nil, func(person *record.State) bool {
 			return d.desk.Refers(person, asked.File, asked.People...)
 		})...)
 	}
 	return found
 }
 
-// namedOn gives the records that one names in some of its fields.
-func namedOn(r record.Reader, state *record.State, fields ...string) []*record.State {
+// referencedRecords returns the records that the given fields of a record refer to.
+func referencedRecords(r record.Reader, state *record.State, fields ...string) []*record.State {
 	var named []*record.State
 	for _, field := range fields {
 		ids := []record.ID{state.Shown(field).AsRef()}
@@ -92,27 +94,29 @@ func namedOn(r record.Reader, state *record.State, fields ...string) []*record.S
 	return named
 }
 
-func (d *Decider) holders(r record.Reader, role string) []record.ID {
-	return d.persons(r, map[string][]string{identity.FieldRoles: {role}}, func(person *record.State) bool {
-		held, err := RolesOf(r, person.ID)
-		return err == nil && slices.Contains(held, role)
+// peopleWithRole returns the active people who have a role.
+func (d *Decider) peopleWithRole(r record.Reader, role string) []record.ID {
+	return d.activePeople(r, map[string][]string{identity.FieldRoles: {role}}, func(person *record.State) bool {
+		roles, err := RolesOf(r, person.ID)
+		return err == nil && slices.Contains(roles, role)
 	})
 }
 
-func (d *Decider) members(r record.Reader, file, name string) []record.ID {
+// membersOfNamedTeam returns the active members of the teams that a name in a configuration file refers to.
+func (d *Decider) membersOfNamedTeam(r record.Reader, file, name string) []record.ID {
 	var found []record.ID
 	for _, id := range d.desk.Having(identity.Team, nil) {
 		team, err := r.Committed(id)
 		if err != nil || team == nil || team.Archived || !d.desk.Refers(team, file, name) {
 			continue
 		}
-		found = append(found, d.team(r, id)...)
+		found = append(found, d.teamMembers(r, id)...)
 	}
 	return found
 }
 
-// team gives the active people in a team, by its own list or by what is said of them.
-func (d *Decider) team(r record.Reader, id record.ID) []record.ID {
+// teamMembers returns the active people whom a team lists as members, and those whose own record names the team.
+func (d *Decider) teamMembers(r record.Reader, id record.ID) []record.ID {
 	team, err := r.Committed(id)
 	if err != nil || team == nil {
 		return nil
@@ -122,18 +126,18 @@ func (d *Decider) team(r record.Reader, id record.ID) []record.ID {
 		found = append(found, member.Value.AsRef())
 	}
 	found = WithoutInactive(r, found)
-	return append(found, d.persons(r, map[string][]string{identity.FieldTeam: {id.String()}}, func(person *record.State) bool {
+	return append(found, d.activePeople(r, map[string][]string{identity.FieldTeam: {id.String()}}, func(person *record.State) bool {
 		return person.Shown(identity.FieldTeam).AsRef() == id
 	})...)
 }
 
-// persons gives those who are here and of whom something holds, in the order of their ids. wanted narrows the search.
-func (d *Decider) persons(r record.Reader, wanted map[string][]string, holds func(*record.State) bool) []record.ID {
+// activePeople returns the active people who match, sorted by id. wanted narrows the search through the lists.
+func (d *Decider) activePeople(r record.Reader, wanted map[string][]string, matches func(*record.State) bool) []record.ID {
 	var found []record.ID
 	for _, id := range d.desk.Having(identity.Person, wanted) {
 		person, err := r.Committed(id)
 		active := err == nil && person != nil && identity.Works(person)
-		if active && holds(person) {
+		if active && matches(person) {
 			found = append(found, id)
 		}
 	}
@@ -141,7 +145,8 @@ func (d *Decider) persons(r record.Reader, wanted map[string][]string, holds fun
 	return found
 }
 
-// FormOf gives the form that a record was asked for with, filled in as it was; nil: none, or one that is gone.
+// FormOf returns the request form of a record with its answers filled in. It returns nil if the record has no form, or the form no
+// longer exists.
 func (d Approvals) FormOf(state *record.State) *form.Filled {
 	key := state.Shown(trait.FieldForm).AsText()
 	rules := d.Rulebook()

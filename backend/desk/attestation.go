@@ -7,13 +7,13 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// altersAttestation refuses an edit that overwrites what another person has attested: a rating, a control test, an audit finding, a
+// protectAttestations refuses an edit that overwrites what another person has attested: a rating, a control test, an audit finding, a
 // risk decision or the proof of an access. An import may still complete the records that an import created.
-func (d Permissions) altersAttestation(r record.Reader, author record.ID, action string, mutations []record.Mutation) (*record.Reason, error) {
-	shelf := d.ShelfOn(r)
+func (d Permissions) protectAttestations(r record.Reader, author record.ID, action string, mutations []record.Mutation) (*record.Reason, error) {
+	records := d.ShelfOn(r)
 	for i := range mutations {
 		m := &mutations[i]
-		state := shelf.One(m.Record)
+		state := records.One(m.Record)
 		if state == nil || m.Op.Redacts() || action == ActionImport && state.Created.On != 0 {
 			continue
 		}
@@ -21,12 +21,12 @@ func (d Permissions) altersAttestation(r record.Reader, author record.ID, action
 		if forged && action != ActionImport && slices.Contains(d.hooks.fields.Personal, m.Field) {
 			return &record.Reason{Code: "not_author", Sentence: "This answer cannot be given in the name of another person."}, nil
 		}
-		edit := GuardContext{Reader: r, Shelf: shelf, Author: author, Action: action, Mutations: mutations, Mutation: m}
+		edit := GuardContext{Reader: r, Shelf: records, Author: author, Action: action, Mutations: mutations, Mutation: m}
 		if reason, err := d.guard(Ownership, edit); reason != nil || err != nil {
 			return reason, err
 		}
 	}
-	return nil, shelf.Err()
+	return nil, records.Err()
 }
 
 // Overwrites reports whether a mutation gives one of the fields a new value. Choosing between conflicting values does not.
@@ -36,11 +36,11 @@ func Overwrites(state *record.State, m *record.Mutation, fields ...string) bool 
 	})
 }
 
-// ArchivesWithoutRight reports whether a mutation archives a record although its author may not erase content.
+// ArchivesWithoutPermission reports whether a mutation archives a record although its author may not erase content.
 func (s *Shelf) ArchivesWithoutRight(author record.ID, m *record.Mutation) bool {
 	if m.Op != record.OpArchive {
 		return false
 	}
-	held, err := RolesOf(s.from, author)
-	return err != nil || !s.desk.Rulebook().Policy.May(held, policy.RecordRedact).Allowed
+	roles, err := RolesOf(s.from, author)
+	return err != nil || !s.desk.Rulebook().Policy.May(roles, policy.RecordRedact).Allowed
 }

@@ -8,11 +8,11 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// ActionAutoClose is the action of the system's edits that close what was resolved long enough ago.
+// ActionAutoClose is the action of the system edits that close records which were resolved long enough ago.
 const ActionAutoClose = "auto_close"
 
-// AutoClose gives the system's edit that closes a ticket, when its life cycle says that it closes by itself by now. state is the committed one. The leader
-// proposes it, so that it happens once; a ticket that goes on meanwhile is left alone when it is decided.
+// AutoClose returns the system edit that closes a committed record whose workflow says that it is due to close. Only the leader
+// proposes it, so that it happens once. If the record is reopened before the edit is decided, the edit has no effect.
 func (d Timers) AutoClose(state *record.State, now time.Time) (draft record.Draft, due bool) {
 	if at, closes := d.ClosesAt(state); !closes || at > clock.At(now) {
 		return record.Draft{}, false
@@ -25,8 +25,8 @@ func (d Timers) AutoClose(state *record.State, now time.Time) (draft record.Draf
 	return record.Draft{Space: state.Space, Action: ActionAutoClose, Mutations: []record.Mutation{m}}, true
 }
 
-// ClosesAt gives when a ticket closes by itself if it stays as it is, measured from when it was resolved; false: never. A major incident never does, nor one
-// whose status two people disagree on.
+// ClosesAt returns when a resolved record closes automatically if it does not change. It reports false if it never does, which includes
+// major incidents and records whose status has conflicting values.
 func (d Timers) ClosesAt(state *record.State) (at clock.Stamp, closes bool) {
 	status := state.Fields[trait.FieldStatus]
 	machine, ok := d.MachineOf(state)

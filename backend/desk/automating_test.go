@@ -27,7 +27,7 @@ func ruled(t *testing.T, rules ...automation.Rule) *bench {
 func (b *bench) carryOut(id record.ID) (edits int) {
 	b.t.Helper()
 	for range 20 {
-		draft := b.Automation().CarryOut(b, b.committed[id])
+		draft := b.Automation().AutomationEdit(b, b.committed[id])
 		if draft == nil {
 			return edits
 		}
@@ -77,7 +77,7 @@ func TestARuleActsOnceOnWhatIsNew(t *testing.T) {
 		t.Errorf("the tags are %v, want remote alone", tags)
 	}
 	b.change(admin, id, record.Mutation{Op: record.OpSet, Field: "title", Value: record.Text("VPN drops often"), Seen: state.SeenIn("title")})
-	if b.Automation().CarryOut(b, b.committed[id]) != nil {
+	if b.Automation().AutomationEdit(b, b.committed[id]) != nil {
 		t.Error("a rule for new tickets acts on a changed one")
 	}
 }
@@ -119,7 +119,7 @@ func TestARuleThatCannotActSaysWhy(t *testing.T) {
 	}
 	b.rules.Automation = nil
 	other := b.incident().ID
-	if b.Automation().CarryOut(b, b.committed[other]) != nil {
+	if b.Automation().AutomationEdit(b, b.committed[other]) != nil {
 		t.Error("without rules something is owed")
 	}
 }
@@ -128,7 +128,7 @@ func TestRulesHearTheCallerAndNotThemselves(t *testing.T) {
 	answer := automation.Rule{Key: "thanks", On: []automation.Event{automation.Answered, automation.Replied}, Do: automation.Action{Reply: "Thank you."}}
 	b := ruled(t, answer)
 	id := b.incident().ID
-	if b.Automation().CarryOut(b, b.committed[id]) != nil {
+	if b.Automation().AutomationEdit(b, b.committed[id]) != nil {
 		t.Fatal("a new ticket counts as an answer")
 	}
 	b.device = "a"

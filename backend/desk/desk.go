@@ -1,4 +1,6 @@
-// Package desk turns what people mean to do into checked edits, and decides them where this replica leads.
+// Package desk is the generic core of the service desk. On the author's device it validates what people want to do and saves it as
+// edits. On the Raft leader it decides those edits: it checks permissions and workflows, and derives their consequences. It imports no
+// ITSM area; each area adds its rules through a Module.
 package desk
 
 import (
@@ -27,63 +29,63 @@ import (
 
 // Store is what the desk needs of the replica's store.
 type Store interface {
-	// Append makes drafts durable and gives their ids; all of one call are one batch.
+	// Append saves drafts durably, as one batch, and returns their ids.
 	Append(ctx context.Context, drafts ...record.Draft) ([]record.EditID, error)
-	// View gives a record as people see it, or nil when there is none.
+	// View returns a record with its tentative edits applied, or nil if it does not exist.
 	View(id record.ID) (*record.State, error)
 	record.Reader
 }
 
-// Rulebook is what the published configuration says about who may do what and how things go on. It is immutable.
+// Rulebook holds the rules of one published configuration: permissions, workflows, SLAs, forms and automation. It is immutable.
 type Rulebook struct {
 	Workflows map[string]*workflow.Machine // by kind
-	// Fields are those that the organisation adds to its kinds.
+	// Fields are the organisation's custom fields, by kind.
 	Fields     map[string][]record.Definition
 	Priorities *priority.Matrix
 	Policy     *policy.Policy
-	// Choices gives what can be chosen in a field of a kind; none: any text. Nil: nothing is checked.
+	// Choices returns the allowed values of a field; none means any text. If it is nil, choices are not checked.
 	Choices func(kind, field string) []record.Choice
-	// Relations gives the keys of what assets of a class can be to other assets and to services; nil: whatever there is. Nil itself: nothing is checked.
+	// Relations returns the keys of the relations that assets of a class may have; nil means all. If it is nil, relations are not
+	// checked.
 	Relations func(class string) []string
-	// Promise gives what the service level that a ticket's service names, or else the default one, promises for its priority, with the policy's
-	// name and version; nil: nothing.
+	// SLATargets returns the targets for a kind and priority under the named SLA, or else the default one, with the policy's name and
+	// version. The targets are nil if no SLA applies.
 	Promise func(kind, named, priority string) (promise *sla.Promise, policy string, onChange sla.ChangeRule)
-	// At gives the rulebook that was in force at an instant; nil: it was always this one.
+	// At returns the rulebook that was in force at an instant. If it is nil, this one always was.
 	At func(time.Time) *Rulebook
-	// Form gives the form of a key, which says who decides on what is asked for with it and what has to be done then; nil: there is none. Nil itself: there
-	// are no forms.
+	// Form returns the request form with a key, which names its approvers and tasks, or nil. If it is nil, there are no forms.
 	Form func(key string) *form.Form
-	// Approvals say who decides on records that no form asks for, by kind.
+	// Approvals are the approval policies of records without a request form, by kind.
 	Approvals map[string]*approval.Policy
-	// Follows gives the fields that follow from what a record says by the rules of the configuration, by kind.
+	// Derived computes the fields that the configuration derives from other fields, by kind.
 	Follows map[string]func(Said) map[string]record.Value
-	// Reminds tells that some service level has steps on the way of its clocks.
+	// HasReminders is true if any SLA has reminder steps.
 	Reminds bool
-	// Automation are the rules by which records change without a person, by their keys.
+	// Automation holds the automation rules, sorted by key.
 	Automation []automation.Rule
-	// Recurring are the records that are made again and again.
+	// Recurring holds the records that are created on a schedule.
 	Recurring []automation.Recurring
 	// Configuration is the version that this rulebook was made from. Areas read their own sections from it. It may be nil.
 	Configuration *config.Configuration
 }
 
-// Config is what a Desk is made of.
+// Config holds the dependencies of a Desk.
 type Config struct {
 	Store    Store
 	Kinds    record.Catalogue
 	Modules  []Module                  // of the areas, in the order of the registry
 	Rulebook func() *Rulebook          // the one in force; never nil
-	NewID    func() (uuid.UUID, error) // uuid.NewV7; tests hand in their own
-	// System tells of a device that may write in the system's name although it is enrolled as a desktop: the one that recovered the cluster. Nil: there is
-	// none.
+	NewID    func() (uuid.UUID, error) // uuid.NewV7, except in tests
+	// IsSystemDevice reports whether a device may make system edits although it is enrolled as a desktop. That is true of the one that
+	// recovered the cluster. It may be nil.
 	System func(record.DeviceID) bool
-	// Pointing finds the records that hold a link to one; nil: there are none.
+	// Backlinks returns the records that hold a link to a record. It may be nil.
 	Pointing func(record.ID) []record.ID
-	// Having finds the records of a kind that have one of some keys in each field named; nil: there are none.
+	// Having returns the records of a kind that have, in each field named, one of the given keys. It may be nil.
 	Having func(kind string, wanted map[string][]string) []record.ID
-	// Names resolves the names in the configuration across renames; nil: see currentNames.
+	// Names resolves the names in the configuration across renames. If it is nil, only current names are known.
 	Names NameHistory
-	// Tentative gives the edits of a record that are not decided yet, oldest first; nil: there are none.
+	// Tentative returns the edits of a record that are not decided yet, oldest first. It may be nil.
 	Tentative func(record.ID) []*record.Edit
 
 	// History returns the edits of a record, field by field. Nil: none are kept.
@@ -97,27 +99,27 @@ type Config struct {
 
 // Desk is the service desk of one replica. It is safe for concurrent use.
 type Desk struct {
-	store      Store
-	kinds      record.Catalogue // without the organisation's own fields
-	extended   atomic.Pointer[extended]
-	rulebook   func() *Rulebook
-	newID      func() (uuid.UUID, error)
-	lifecycles map[string]*workflow.Machine
-	hooks      hooks
-	log        *slog.Logger
-	system     func(record.DeviceID) bool
-	pointing   func(record.ID) []record.ID
-	having     func(kind string, wanted map[string][]string) []record.ID
-	names      NameHistory
-	tentative  func(record.ID) []*record.Edit
-	history    func(ctx context.Context, id record.ID) ([]record.Change, error)
-	tables     func() *query.Tables
-	now        func() time.Time
-	making     turns // a double click asks for the same record twice at once
+	store            Store
+	kinds            record.Catalogue // without the organisation's own fields
+	extended         atomic.Pointer[extendedKinds]
+	rulebook         func() *Rulebook
+	newID            func() (uuid.UUID, error)
+	defaultWorkflows map[string]*workflow.Machine
+	hooks            hooks
+	log              *slog.Logger
+	isSystemDevice   func(record.DeviceID) bool
+	backlinks        func(record.ID) []record.ID
+	having           func(kind string, wanted map[string][]string) []record.ID
+	names            NameHistory
+	tentative        func(record.ID) []*record.Edit
+	history          func(ctx context.Context, id record.ID) ([]record.Change, error)
+	tables           func() *query.Tables
+	now              func() time.Time
+	creating         recordLocks // a double click creates the same record twice at once
 
 }
 
-// New makes a desk.
+// New returns a desk. It fails if a module's workflow is invalid.
 func New(c Config) (*Desk, error) {
 	if c.System == nil {
 		c.System = func(record.DeviceID) bool { return false }
@@ -141,8 +143,8 @@ func New(c Config) (*Desk, error) {
 		return nil, err
 	}
 	d := &Desk{
-		store: c.Store, kinds: c.Kinds, rulebook: c.Rulebook, newID: c.NewID, lifecycles: machines, hooks: hooksOf(modules), log: c.Log,
-		system: c.System, pointing: c.Pointing, having: c.Having, names: c.Names, tentative: c.Tentative, history: c.History,
+		store: c.Store, kinds: c.Kinds, rulebook: c.Rulebook, newID: c.NewID, defaultWorkflows: machines, hooks: hooksOf(modules), log: c.Log,
+		isSystemDevice: c.System, backlinks: c.Pointing, having: c.Having, names: c.Names, tentative: c.Tentative, history: c.History,
 		tables: c.Tables, now: c.Now,
 	}
 	if d.names == nil {
@@ -189,16 +191,16 @@ func (d *Desk) Kinds() record.Catalogue {
 	if len(rules.Fields) == 0 {
 		return d.kinds
 	}
-	if held := d.extended.Load(); held != nil && held.by == rules {
-		return held.kinds
+	if cached := d.extended.Load(); cached != nil && cached.by == rules {
+		return cached.kinds
 	}
-	extended := &extended{by: rules, kinds: d.kinds.With(rules.Fields)}
+	extended := &extendedKinds{by: rules, kinds: d.kinds.With(rules.Fields)}
 	d.extended.Store(extended)
 	return extended.kinds
 }
 
-// extended are the kinds with the fields of one rulebook.
-type extended struct {
+// extendedKinds caches the kinds with the custom fields of one rulebook.
+type extendedKinds struct {
 	by    *Rulebook
 	kinds record.Catalogue
 }
@@ -209,21 +211,21 @@ type Actor struct {
 	Site   string
 }
 
-// Creation is the intent to make a record.
+// Creation is the intent to create a record.
 type Creation struct {
-	ID     record.ID // optional: made by the caller, so that a retry makes no second record
+	ID     record.ID // optional; chosen by the caller, so that a retry creates no second record
 	Kind   string
 	Site   string // optional: the actor's own
 	Action string // "create" when empty
 	Fields map[string]record.Value
-	// Elements are the first members of set fields, Items the first entries of lists.
+	// Elements are the initial members of set fields, and Items the initial entries of lists.
 	Elements map[string][]record.Value
 	Items    map[string][]record.Value
-	// Tasks come into being with it, in this order.
+	// Tasks are created together with the record, in this order.
 	Tasks []task.Planned
 }
 
-// Intent is the wish to change one record in one atomic edit.
+// Intent is a request to update one record in one atomic edit.
 type Intent struct {
 	Record    record.ID
 	Action    string
@@ -233,11 +235,11 @@ type Intent struct {
 	Kept []record.Pair
 }
 
-// Create checks the intent, makes the record and gives it as people see it. Creating an id that exists gives the record as it is.
+// Create validates and saves a creation, and returns the new record. If the id already exists, it returns that record unchanged.
 func (d *Desk) Create(ctx context.Context, actor Actor, c Creation) (*record.State, error) {
 	const op = "desk.Create"
 	if c.ID != (record.ID{}) {
-		defer d.making.alone(c.ID)()
+		defer d.creating.lock(c.ID)()
 		if existing, err := d.store.View(c.ID); err != nil || existing != nil {
 			return existing, err
 		}
@@ -263,14 +265,14 @@ func (d *Desk) Create(ctx context.Context, actor Actor, c Creation) (*record.Sta
 	return d.store.View(id)
 }
 
-// DraftOf gives the edit that would carry out a creation, without permission checks.
+// CreationDraft returns the draft that creates a record, and the record's id. It does not check permissions.
 func (d *Desk) DraftOf(actor Actor, c Creation) (record.Draft, record.ID, error) {
 	const op = "desk.Create"
 	kind, known := d.Kinds().Kind(c.Kind)
 	if !known {
 		return record.Draft{}, record.ID{}, fault.Newf(fault.Invalid, op, "There is no kind of record called %q.", c.Kind)
 	}
-	if err := d.validator().complete(actor, kind, &c); err != nil {
+	if err := d.validator().completeCreation(actor, kind, &c); err != nil {
 		return record.Draft{}, record.ID{}, err
 	}
 	mutations, err := d.validator().creationMutations(kind, c)
@@ -284,7 +286,7 @@ func (d *Desk) DraftOf(actor Actor, c Creation) (record.Draft, record.ID, error)
 	return record.Draft{Space: space, Author: actor.Person, Action: cmp.Or(c.Action, "create"), Mutations: mutations}, c.ID, nil
 }
 
-// Change checks the intent, makes the edit and gives the record as people see it then.
+// Edit validates and saves an intent, and returns the record with the edit applied.
 func (d *Desk) Change(ctx context.Context, actor Actor, intent Intent) (*record.State, error) {
 	drafts, err := d.DraftsOf(actor, intent)
 	if err != nil {
@@ -296,7 +298,7 @@ func (d *Desk) Change(ctx context.Context, actor Actor, intent Intent) (*record.
 	return d.store.View(intent.Record)
 }
 
-// DraftsOf checks an intent and gives the edit that it is, followed by those that come with it.
+// EditDrafts validates an intent and returns its draft, followed by the drafts that cascade to other records.
 func (d *Desk) DraftsOf(actor Actor, intent Intent) ([]record.Draft, error) {
 	const op = "desk.Change"
 	state, err := d.Find(op, intent.Record)
@@ -327,21 +329,22 @@ func (d *Desk) DraftsOf(actor Actor, intent Intent) ([]record.Draft, error) {
 	return append([]record.Draft{draft}, following...), nil
 }
 
-// PrepareMutations makes the parts of a change fit a record: with the steps between, what follows from it, and bound to what it shows. Its error says what it lacks.
+// PrepareMutations completes and validates the mutations of an edit of a record. It adds intermediate transitions and derived fields,
+// and notes which values the author saw. The error names what is missing or invalid.
 func (d *Desk) PrepareMutations(state *record.State, author record.ID, action string, mutations []record.Mutation) ([]record.Mutation, error) {
 	if action == ActionUndo {
-		mutations = d.Transitions().withReasons(state, mutations)
+		mutations = d.Transitions().withReasonsForUndo(state, mutations)
 	} else {
-		mutations = d.Transitions().onWay(state, d.Transitions().withAnswer(state, author, mutations))
+		mutations = d.Transitions().withIntermediateTransitions(state, d.Transitions().withResumeOnReply(state, author, mutations))
 	}
 	if at := slices.IndexFunc(mutations, func(m record.Mutation) bool { return m.Op == record.OpTransition }); at >= 0 {
-		// Scripts leave it out, and without it a step is not seen until it is agreed.
+		// Scripts omit From, and without it a transition would not show until it is committed.
 		mutations[at].From = cmp.Or(mutations[at].From, state.Shown(mutations[at].Field).AsText())
 	}
 	for i := range mutations {
 		mutations[i].Record = state.ID
 		state.Complete(&mutations[i])
-		if err := d.Approvals().bind(state, &mutations[i]); err != nil {
+		if err := d.Approvals().bindToSubjectVersion(state, &mutations[i]); err != nil {
 			return nil, err
 		}
 	}
@@ -351,7 +354,7 @@ func (d *Desk) PrepareMutations(state *record.State, author record.ID, action st
 	if err := d.Permissions().checkAssignee(state, mutations); err != nil && action != ActionUndo {
 		return nil, err
 	}
-	if err := d.Transitions().leadsOn(state, mutations); err != nil && action != ActionUndo {
+	if err := d.Transitions().checkTransitionsAllowed(state, mutations); err != nil && action != ActionUndo {
 		return nil, err
 	}
 	if missing := d.Transitions().MissingFor(state, mutations, action == ActionUndo); missing != "" {
@@ -361,9 +364,11 @@ func (d *Desk) PrepareMutations(state *record.State, author record.ID, action st
 	if err != nil {
 		return nil, err
 	}
-	return d.derivation().withImplied(state, mutations), nil
+	return d.derivation().withDerivedFields(state, mutations), nil
 }
 
+// Find returns a record with its tentative edits applied. It fails with fault.NotFound, on behalf of op, if this device does not have
+// it.
 func (d *Desk) Find(op string, id record.ID) (*record.State, error) {
 	state, err := d.store.View(id)
 	if err != nil {

@@ -8,35 +8,36 @@ import (
 	"holdfast/backend/service/metrics"
 )
 
-// FactReader gives the facts of records one after the other, and reads what they name, such as their services, only once. It is for one goroutine and a short
-// while.
+// FactReader computes the report facts of many records, and caches the records that they refer to, such as services. It is meant for
+// one goroutine and a short time.
 type FactReader struct {
 	views
-	desk  *Desk
-	named map[record.ID]*record.State
+	desk   *Desk
+	cached map[record.ID]*record.State
 }
 
-// namedMax bounds the records that a FactReader keeps.
-const namedMax = 1000
+// maxCachedRecords limits the records that a FactReader caches.
+const maxCachedRecords = 1000
 
-// FactReader gives a new one.
+// FactReader returns a reader with an empty cache.
 func (d *Desk) FactReader() *FactReader {
-	return &FactReader{views: views{d.store}, desk: d, named: map[record.ID]*record.State{}}
+	return &FactReader{views: views{d.store}, desk: d, cached: map[record.ID]*record.State{}}
 }
 
-// Committed gives a record as people saw it when it was first asked for.
+// Committed returns a record, tentative edits included, as it was when it was first read.
 func (r *FactReader) Committed(id record.ID) (*record.State, error) {
-	if state, known := r.named[id]; known {
+	if state, known := r.cached[id]; known {
 		return state, nil
 	}
 	state, err := r.views.Committed(id)
-	if err == nil && len(r.named) < namedMax {
-		r.named[id] = state
+	if err == nil && len(r.cached) < maxCachedRecords {
+		r.cached[id] = state
 	}
 	return state, err
 }
 
-// Fact gives what figures need of a record; it has no points where they need nothing. history is asked only where the record alone does not tell.
+// Fact returns what reports need to know about a record; it has no points if they need nothing. history is called only if the record
+// alone is not enough.
 func (r *FactReader) Fact(state *record.State, history func() ([]record.Change, error), now time.Time) (metrics.Fact, error) {
 	d, f := r.desk, metrics.FactOf(state)
 	if state.Archived && state.Kind == identity.Person {

@@ -8,17 +8,17 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// ActionGiveUp is the action of an edit that gives up others, which wait for a record that is gone.
+// ActionGiveUp is the action of an edit that abandons other edits which wait for a missing record.
 const ActionGiveUp = "give_up"
 
-// GiveUp says of tentative edits that change records which are not there, or of parked edits, that nobody is to wait for them or look at them any more. The
-// leader decides the waiting ones as they stand then, and what waits behind them goes on. Those of one space are given up in one edit. Faults: fault.Conflict
-// (an edit waits for nothing), fault.Forbidden.
+// GiveUp abandons tentative edits that wait for a record which no longer exists. The leader then decides them as they are, which
+// unblocks the edits behind them. It saves one edit for each space. It fails with fault.Conflict if an edit waits for no missing
+// record, and with fault.Forbidden.
 func (d *Desk) GiveUp(ctx context.Context, actor Actor, edits []*record.Edit) error {
 	const op = "desk.GiveUp"
 	var drafts []record.Draft
 	for _, edit := range edits {
-		about, err := gone(d, edit)
+		about, err := missingRecord(d, edit)
 		if err != nil {
 			return err
 		}
@@ -41,8 +41,8 @@ func (d *Desk) GiveUp(ctx context.Context, actor Actor, edits []*record.Edit) er
 	return err
 }
 
-// gone gives the record that an edit changes and that is not there.
-func gone(d *Desk, edit *record.Edit) (record.ID, error) {
+// missingRecord returns the first record that an edit needs and that does not exist.
+func missingRecord(d *Desk, edit *record.Edit) (record.ID, error) {
 	lacked, err := record.Lacks(d.store, edit)
 	if err != nil {
 		return record.ID{}, err

@@ -10,11 +10,11 @@ import (
 	"holdfast/backend/service/approval"
 )
 
-const approvalWanted = "This status needs an approval, which an import cannot give. Remove the status from the line and request approval."
+const importNeedsApprovalMessage = "This status needs an approval, which an import cannot give. Remove the status from the line and request approval."
 
-// managedHere reports whether a record was created or last moved on in Holdfast, rather than in the tool that it was imported from.
-// An import that updates such a record is an ordinary edit, not history.
-func managedHere(state *record.State) bool {
+// isManagedHere reports whether a record was created or last changed its status in Holdfast, rather than in the tool that it was
+// imported from. An import that updates such a record is an ordinary edit, not history.
+func isManagedHere(state *record.State) bool {
 	status := state.Origin(trait.FieldStatus)
 	return !wasImported(state) || IsFilled(state, trait.FieldStatus) && status.On == 0 && status.Edit != state.Created.Edit
 }
@@ -23,8 +23,8 @@ func wasImported(state *record.State) bool {
 	return state.Created.On != 0 || IsFilled(state, trait.FieldSource) || IsFilled(state, trait.FieldSourceNumber)
 }
 
-// importRefusal holds an import's updates of existing records to the rules for blackouts, approvals and attestations.
-func (d validator) importRefusal(r record.Reader, author record.ID, mutations []record.Mutation) (*record.Reason, error) {
+// validateImport applies the rules for blackouts, approvals and attestations to an import's updates of existing records.
+func (d validator) validateImport(r record.Reader, author record.ID, mutations []record.Mutation) (*record.Reason, error) {
 	if len(mutations) == 0 || mutations[0].Op == record.OpCreate {
 		return nil, nil
 	}
@@ -35,26 +35,26 @@ func (d validator) importRefusal(r record.Reader, author record.ID, mutations []
 		if err != nil {
 			return nil, err
 		}
-		if state == nil || !managedHere(state) {
+		if state == nil || !isManagedHere(state) {
 			continue
 		}
 		if m.Op == record.OpSet {
 			values = append(values, m)
 		}
 		if m.Op == record.OpTransition && d.skipsApproval(state, m.Value.AsText()) {
-			return &record.Reason{Code: string(fault.Forbidden), Sentence: approvalWanted}, nil
+			return &record.Reason{Code: string(fault.Forbidden), Sentence: importNeedsApprovalMessage}, nil
 		}
 	}
 	if reason, err := d.guard(ImportUpdate, GuardContext{Reader: r, Author: author, Action: ActionImport, Mutations: mutations}); reason != nil || err != nil {
 		return reason, err
 	}
-	return d.Permissions().altersAttestation(r, author, "edit", values)
+	return d.Permissions().protectAttestations(r, author, "edit", values)
 }
 
 // skipsApproval reports whether a record that is not approved would reach an open state that only an approval leads to.
 func (d validator) skipsApproval(state *record.State, to string) bool {
-	machine, alive := d.MachineOf(state)
-	if !alive || !d.Kinds().Has(state.Kind, trait.Approved) {
+	machine, hasWorkflow := d.MachineOf(state)
+	if !hasWorkflow || !d.Kinds().Has(state.Kind, trait.Approved) {
 		return false
 	}
 	from := state.Text(trait.FieldStatus)
@@ -62,8 +62,8 @@ func (d validator) skipsApproval(state *record.State, to string) bool {
 	return !free && machine.Phase(to) == workflow.Open && !machine.Granted(from) && machine.Granted(to)
 }
 
-// reapprovals requests approval again for the records in which an import changes what approvers decide on.
-func (d receiving) reapprovals(r record.Reader, e *record.Edit, touched map[record.ID]*record.State) (derived []record.Mutation) {
+// reapproveImported requests approval again for the records in which an import changes a field under approval.
+func (d timedDecider) reapproveImported(r record.Reader, e *record.Edit, touched map[record.ID]*record.State) (derived []record.Mutation) {
 	ordinary := *e
 	ordinary.Action = "edit"
 	for _, id := range RecordsUpdatedBy(e) {
@@ -72,21 +72,21 @@ func (d receiving) reapprovals(r record.Reader, e *record.Edit, touched map[reco
 		if err != nil || before == nil || state == nil || !d.revisesDecision(before, state) {
 			continue
 		}
-		back := d.askedAgain(r, &ordinary, state)
-		derived = slices.Concat(derived, back, d.approving(r, &ordinary, state, back))
+		back := d.revertApproval(r, &ordinary, state)
+		derived = slices.Concat(derived, back, d.advanceApproval(r, &ordinary, state, back))
 	}
 	return derived
 }
 
-// revisesDecision reports whether an import changes the subject of a decision that Holdfast keeps. An import that also brings the
-// status or the votes tells of another tool's decision.
-func (d receiving) revisesDecision(before, state *record.State) bool {
+// revisesDecision reports whether an import changes the subject of an approval that Holdfast manages. An import that also brings the
+// status or the votes reports another tool's decision.
+func (d timedDecider) revisesDecision(before, state *record.State) bool {
 	kind, known := d.desk.Kinds().Kind(state.Kind)
-	if !known || !managedHere(before) && approval.RoundOn(before) == nil ||
-		differs(before, state, trait.FieldStatus) || differs(before, state, trait.FieldVotes) {
+	if !known || !isManagedHere(before) && approval.RoundOn(before) == nil ||
+		fieldDiffers(before, state, trait.FieldStatus) || fieldDiffers(before, state, trait.FieldVotes) {
 		return false
 	}
-	return slices.ContainsFunc(kind.Fields, func(f record.Definition) bool { return f.Judged && differs(before, state, f.Name) })
+	return slices.ContainsFunc(kind.Fields, func(f record.Definition) bool { return f.Judged && fieldDiffers(before, state, f.Name) })
 }
 
 // RecordsUpdatedBy returns the records that an edit changes without creating them, in the order of its mutations.

@@ -86,7 +86,7 @@ func (d *Desk) PendingWork(c JobContext) ([]record.Draft, error) {
 			early = append(early, drafts...)
 		}
 	}
-	if draft := d.Automation().CarryOut(c.Reader, c.State); draft != nil {
+	if draft := d.Automation().AutomationEdit(c.Reader, c.State); draft != nil {
 		early = append(early, *draft)
 	}
 	return append(early, late...), nil

@@ -8,9 +8,10 @@ import (
 	"holdfast/backend/service/automation"
 )
 
-// MacroChanges gives what a macro changes and says on a record, for whoever uses it. words gives what its texts can say of the record.
+// MacroMutations returns the field updates, reply and note with which an actor applies a macro to a record. placeholders fills in its
+// texts.
 func (d Automation) MacroChanges(
-	actor Actor, state *record.State, macro *automation.Macro, words func(placeholder string) string,
+	actor Actor, state *record.State, macro *automation.Macro, placeholders func(placeholder string) string,
 ) ([]record.Mutation, error) {
 	const op = "desk.MacroChanges"
 	kind, known := d.Kinds().Kind(state.Kind)
@@ -20,9 +21,9 @@ func (d Automation) MacroChanges(
 	if !slices.Contains(macro.Kinds, kind.Name) {
 		return nil, fault.New(fault.Invalid, op, "This macro is not for records of this kind.")
 	}
-	changes, err := d.wishes(kind, macro.Label, &macro.Do, actor.Person)
+	changes, err := d.actionMutations(kind, macro.Label, &macro.Do, actor.Person)
 	if err != nil {
 		return nil, err
 	}
-	return append(changes, saidBy(kind, &macro.Do, words)...), nil
+	return append(changes, actionComments(kind, &macro.Do, placeholders)...), nil
 }

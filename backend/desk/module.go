@@ -171,7 +171,7 @@ type GuardContext struct {
 	Action    string
 	Mutations []record.Mutation
 
-	// Mutation and Shelf, which caches Reader, are set in the stages that run for each mutation.
+	// Mutation and Records, which caches Reader, are set in the stages that run for each mutation.
 	Mutation *record.Mutation
 	Shelf    *Shelf
 	// Given holds all values that the edit sets on the record of Mutation. It is nil in the stage Ownership.

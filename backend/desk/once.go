@@ -8,7 +8,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Actions of the system's edits that two nodes may propose alike. The first mutation says whether it is still to be done.
+// Actions of the system edits that two nodes may both propose. IsSuperseded recognises the second one.
 const (
 	ActionMail      = "mail"
 	ActionPortal    = "portal"
@@ -21,8 +21,9 @@ const (
 	ActionCallOut   = "call_out"
 )
 
-// IsOvertaken reports whether what an edit makes or appends is there, or what it replaces has changed since.
-func IsOvertaken(state *record.State, e *record.Edit) bool {
+// IsSuperseded reports whether a system edit is no longer needed: the record or entry that it adds exists, or the values that it
+// replaces have changed since it was proposed.
+func IsSuperseded(state *record.State, e *record.Edit) bool {
 	switch first := &e.Mutations[0]; {
 	case state == nil:
 		return false
@@ -39,7 +40,8 @@ func IsOvertaken(state *record.State, e *record.Edit) bool {
 	})
 }
 
-// Keeping gives the system's edit after which a record is there and has the fields of c; none where it has them.
+// UpsertDrafts returns the system edit that creates a record, or updates an existing one, so that it has the fields and set members of
+// c. It returns none if the record already has them.
 func (d *Desk) Keeping(c Creation) ([]record.Draft, error) {
 	c.Action = cmp.Or(c.Action, ActionKeep)
 	state, err := d.store.View(c.ID)

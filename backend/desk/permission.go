@@ -15,15 +15,15 @@ import (
 	"holdfast/backend/engine/workflow"
 )
 
-// Actions that the roles of the configuration grant beside "<area>.create" and "<area>.edit".
+// Actions of edits to which special permission rules apply.
 const (
-	ActionImport  = "import"  // the edit's action name of an import; needs ticket.import
-	ActionPublish = "publish" // the edit's action name of a publication; needs config.publish
-	ActionUndo    = "undo"    // the edit's action name of what takes back an earlier edit of the same person
+	ActionImport  = "import"  // an import; needs ticket.import
+	ActionPublish = "publish" // a publication of the configuration; needs config.publish
+	ActionUndo    = "undo"    // undoes an earlier edit of the same person
 )
 
-// permissionsFor names the permissions that an edit needs: each mutation asks for one.
-func (d Permissions) permissionsFor(r record.Reader, action string, mutations []record.Mutation) ([]string, error) {
+// permissionsForEdit returns the permissions that an edit needs, each once, in the order of its mutations.
+func (d Permissions) permissionsForEdit(r record.Reader, action string, mutations []record.Mutation) ([]string, error) {
 	created := map[record.ID]string{}
 	needed := map[string]bool{}
 	var ordered []string
@@ -41,13 +41,13 @@ func (d Permissions) permissionsFor(r record.Reader, action string, mutations []
 				kind = state.Kind
 			}
 		}
-		if m.Field == record.FieldFormerNumbers && m.Op == record.OpAdd || notesCopy(kind, m) || (votes(m) || d.Approvals().selfReportRefusal(m) != "") && action != ActionImport || hasSeen(m) {
-			continue // whoever saw it may say so
+		if m.Field == record.FieldFormerNumbers && m.Op == record.OpAdd || reportsClonedDevice(kind, m) || (isPartOfVote(m) || d.Approvals().selfReportRefusal(m) != "") && action != ActionImport || clearsMention(m) {
+			continue // these need no permission
 		}
 		if isUnrestricted := d.RulesOf(kind).IsUnrestricted; isUnrestricted != nil && isUnrestricted(m) {
-			continue // so may whoever read it
+			continue
 		}
-		for _, permission := range d.permissionsOf(kind, action, m, created[m.Record] != "") {
+		for _, permission := range d.permissionsForMutation(kind, action, m, created[m.Record] != "") {
 			if !needed[permission] {
 				needed[permission] = true
 				ordered = append(ordered, permission)
@@ -57,20 +57,22 @@ func (d Permissions) permissionsFor(r record.Reader, action string, mutations []
 	return ordered, nil
 }
 
-// notesCopy reports whether a mutation says that a device was copied. Whoever says that this is settled must be allowed to shut devices out.
-func notesCopy(kind string, m *record.Mutation) bool {
+// reportsClonedDevice reports whether a mutation flags a device as cloned, which anybody may do. Clearing the flag needs the permission
+// to revoke devices.
+func reportsClonedDevice(kind string, m *record.Mutation) bool {
 	return kind == identity.Device && m.Op == record.OpSet && m.Field == identity.FieldCopied && m.Value.AsFlag() && len(m.With) == 0
 }
 
-// permissionsOf gives what one mutation needs: the permission of its own field, and those of fields set along with it that ask for more than editing.
-func (d Permissions) permissionsOf(kind, action string, m *record.Mutation, creating bool) []string {
-	needed := []string{d.permissionFor(kind, action, m, creating)}
+// permissionsForMutation returns the permission for a mutation's own field, and any special ones for the fields that are set together
+// with it.
+func (d Permissions) permissionsForMutation(kind, action string, m *record.Mutation, creating bool) []string {
+	needed := []string{d.permissionForField(kind, action, m, creating)}
 	if d.RulesOf(kind).IsTicket && sitemove.IsMoving(m.Field) && action != ActionImport {
-		needed = append(needed, policy.TicketCreate) // it becomes a new one elsewhere
+		needed = append(needed, policy.TicketCreate) // a move creates a ticket at the other site
 	}
-	ordinary := d.permissionFor(kind, action, &record.Mutation{Op: record.OpSet}, creating)
+	ordinary := d.permissionForField(kind, action, &record.Mutation{Op: record.OpSet}, creating)
 	for _, pair := range m.With {
-		along := d.permissionFor(kind, action, &record.Mutation{Op: record.OpSet, Field: pair.Field, Value: pair.Value}, creating)
+		along := d.permissionForField(kind, action, &record.Mutation{Op: record.OpSet, Field: pair.Field, Value: pair.Value}, creating)
 		if along != ordinary && along != needed[0] {
 			needed = append(needed, along)
 		}
@@ -78,17 +80,18 @@ func (d Permissions) permissionsOf(kind, action string, m *record.Mutation, crea
 	return needed
 }
 
-func (d Permissions) permissionFor(kind, action string, m *record.Mutation, creating bool) string {
+// permissionForField returns the permission that a mutation of one field needs. creating is true if the same edit creates the record.
+func (d Permissions) permissionForField(kind, action string, m *record.Mutation, creating bool) string {
 	if m.Op.Redacts() {
 		return policy.RecordRedact
 	}
-	if action == ActionImport && d.importable(kind, m, creating) {
+	if action == ActionImport && d.isCoveredByTicketImport(kind, m, creating) {
 		return policy.TicketImport
 	}
 	switch {
 	case kind == "" && m.Op == record.OpSettle:
-		return policy.TicketEdit // of a record that is gone nobody knows what it was
-	case reassigns(action, m):
+		return policy.TicketEdit // the kind of a missing record is unknown
+	case isReassignment(action, m):
 		return policy.ApprovalReassign
 	case kind == clusterrecovery.Cluster:
 		return policy.ClusterManage
@@ -119,13 +122,13 @@ func (d Permissions) permissionFor(kind, action string, m *record.Mutation, crea
 	}
 	definition, known := d.Kinds().Kind(kind)
 	if known && definition.Like != "" {
-		return kind + "." + d.verbOf(definition, m, creating)
+		return kind + "." + d.permissionVerb(definition, m, creating)
 	}
 	return kind + "." + policy.Edit
 }
 
-// verbOf tells what a mutation does to a record, in the words of the actions that roles grant.
-func (d Permissions) verbOf(kind *record.Kind, m *record.Mutation, creating bool) string {
+// permissionVerb returns the second part of the permission that a mutation needs, such as "create" or "resolve".
+func (d Permissions) permissionVerb(kind *record.Kind, m *record.Mutation, creating bool) string {
 	switch {
 	case kind.Has(trait.Prioritised) && m.Field == trait.FieldPriorityReason:
 		return policy.Override
@@ -139,9 +142,9 @@ func (d Permissions) verbOf(kind *record.Kind, m *record.Mutation, creating bool
 	return policy.Edit
 }
 
-// importable tells what who may import tickets may bring along: what tickets are made of, and people and teams that are new, but no roles. All
-// else an import needs the permission for as any change does.
-func (d Permissions) importable(kind string, m *record.Mutation, creating bool) bool {
+// isCoveredByTicketImport reports whether the permission to import tickets is enough for a mutation. It covers tickets, what they refer
+// to, and new people and teams, but no roles. For anything else an import needs the ordinary permission.
+func (d Permissions) isCoveredByTicketImport(kind string, m *record.Mutation, creating bool) bool {
 	if d.RulesOf(kind).ImportedWithTickets {
 		return true
 	}
@@ -170,10 +173,10 @@ func ticketPermission(m *record.Mutation, creating bool) string {
 	}
 }
 
-// ticketArea is the area of the actions for tickets.
+// ticketArea is the prefix of the ticket permissions.
 const ticketArea = "ticket"
 
-// RolesOf gives the keys of a person's roles. A person who is unknown or inactive has none.
+// RolesOf returns the keys of a person's roles. A person who is unknown or inactive has none.
 func RolesOf(r record.Reader, person record.ID) ([]string, error) {
 	state, err := r.Committed(person)
 	if err != nil || state == nil || !identity.Works(state) {
@@ -187,14 +190,14 @@ func RolesOf(r record.Reader, person record.ID) ([]string, error) {
 	return keys, nil
 }
 
-// views lets the permission rules read what people see instead of what is committed.
+// views is a record.Reader that includes tentative edits, so that the leader's rules can run on the author's device.
 type views struct{ store Store }
 
 func (v views) Committed(id record.ID) (*record.State, error) { return v.store.View(id) }
 
-// PermitLocally refuses at once what the leader would refuse later, as far as this device can know.
+// CheckLocally returns at once the error with which the leader would refuse a draft, as far as this device can know.
 func (d *Desk) PermitLocally(op string, draft record.Draft) error {
-	reason, err := d.Permissions().refusal(d.Views(), draft.Author, draft.Action, draft.Mutations)
+	reason, err := d.Permissions().authorize(d.Views(), draft.Author, draft.Action, draft.Mutations)
 	if err != nil {
 		return err
 	}
@@ -204,7 +207,7 @@ func (d *Desk) PermitLocally(op string, draft record.Draft) error {
 		}
 		return fault.New(fault.Forbidden, op, reason.Sentence)
 	}
-	if reason, err = d.moved(d.Views(), draft.Author, draft.Mutations); err != nil {
+	if reason, err = d.refuseEditOfMoved(d.Views(), draft.Author, draft.Mutations); err != nil {
 		return err
 	}
 	if reason != nil {
@@ -213,7 +216,7 @@ func (d *Desk) PermitLocally(op string, draft record.Draft) error {
 	}
 	local := GuardContext{Reader: d.Views(), Author: draft.Author, Action: draft.Action, Mutations: draft.Mutations}
 	if reason, err = d.guard(AuthorsDevice, local); err == nil && reason == nil {
-		reason, err = d.validator().shortcoming(d.Views(), draft.Author, draft.Action, draft.Mutations)
+		reason, err = d.validator().validateEdit(d.Views(), draft.Author, draft.Action, draft.Mutations)
 	}
 	if err != nil || reason == nil {
 		return err
@@ -221,12 +224,12 @@ func (d *Desk) PermitLocally(op string, draft record.Draft) error {
 	return fault.New(fault.Code(reason.Code), op, reason.Sentence)
 }
 
-// refusal gives the reason why a person may not do something, or nil when they may. The zero person is the system.
-func (d Permissions) refusal(r record.Reader, author record.ID, action string, mutations []record.Mutation) (*record.Reason, error) {
+// authorize returns the reason why a person may not make an edit, or nil if they may. The zero author is the system.
+func (d Permissions) authorize(r record.Reader, author record.ID, action string, mutations []record.Mutation) (*record.Reason, error) {
 	if author == (record.ID{}) {
-		return d.removesLastAdministrator(r, mutations)
+		return d.protectLastAdministrator(r, mutations)
 	}
-	if reason := inactiveAuthor(r, author); reason != nil {
+	if reason := refuseInactiveAuthor(r, author); reason != nil {
 		if ends, err := d.endsLockout(r, author, mutations); ends || err != nil {
 			return nil, err
 		}
@@ -238,53 +241,53 @@ func (d Permissions) refusal(r record.Reader, author record.ID, action string, m
 	if own, err := savedview.Own(r, author, mutations); own || err != nil {
 		return nil, err
 	}
-	held, err := RolesOf(r, author)
+	roles, err := RolesOf(r, author)
 	if err != nil {
 		return nil, err
 	}
-	needed, err := d.permissionsFor(r, action, mutations)
+	needed, err := d.permissionsForEdit(r, action, mutations)
 	if err != nil {
 		return nil, err
 	}
 	for _, permission := range needed {
-		if decision := d.Rulebook().Policy.May(held, permission); !decision.Allowed {
+		if decision := d.Rulebook().Policy.May(roles, permission); !decision.Allowed {
 			return &record.Reason{Code: "forbidden", Sentence: decision.Reason}, nil
 		}
 	}
-	if reason, err := d.removesLastAdministrator(r, mutations); reason != nil || err != nil {
+	if reason, err := d.protectLastAdministrator(r, mutations); reason != nil || err != nil {
 		return reason, err
 	}
-	if reason, err := d.altersAttestation(r, author, action, mutations); reason != nil || err != nil {
+	if reason, err := d.protectAttestations(r, author, action, mutations); reason != nil || err != nil {
 		return reason, err
 	}
 	for i := range mutations {
-		if !reassigns(action, &mutations[i]) {
+		if !isReassignment(action, &mutations[i]) {
 			continue
 		}
-		if reason, err := d.Approvals().invalidReassignment(r, &mutations[i]); reason != nil || err != nil {
+		if reason, err := d.Approvals().validateReassignment(r, &mutations[i]); reason != nil || err != nil {
 			return reason, err
 		}
 	}
 	if action != ActionImport {
-		return d.Approvals().improper(r, author, mutations)
+		return d.Approvals().validatePersonalStatements(r, author, mutations)
 	}
 	return nil, nil
 }
 
-// May tells for each permission whether the person has it, for a UI that shows only what can be done.
+// May reports for each permission whether the person has it, so that the interface shows only what they can do.
 func (d *Desk) May(person record.ID, permissions []string) (map[string]bool, error) {
-	held, err := RolesOf(d.Views(), person)
+	roles, err := RolesOf(d.Views(), person)
 	if err != nil {
 		return nil, err
 	}
 	may := make(map[string]bool, len(permissions))
 	for _, permission := range permissions {
-		may[permission] = d.Rulebook().Policy.May(held, permission).Allowed
+		may[permission] = d.Rulebook().Policy.May(roles, permission).Allowed
 	}
 	return may, nil
 }
 
-// NameOf gives what a person is called as far as this device can say; "" when it cannot.
+// NameOf returns the name of a person, or the title of any other record. It returns "" if this device does not have the record.
 func (d *Desk) NameOf(person record.ID) string {
 	state, err := d.store.View(person)
 	if err != nil || state == nil {
@@ -295,19 +298,19 @@ func (d *Desk) NameOf(person record.ID) string {
 
 func lower(label string) string { return strings.ToLower(label) }
 
-// Rights are what a person may do with the records of a kind, as far as that does not hang on the single one.
+// Rights are what a person may do with the records of a kind in general.
 type Rights struct{ Create, Edit bool }
 
-// RightsIn gives a person's rights in a kind.
+// RightsIn returns whether a person may create and edit records of a kind.
 func (d Permissions) RightsIn(person record.ID, kind string) (Rights, error) {
 	plain := &record.Mutation{Op: record.OpSet}
-	create, edit := d.permissionFor(kind, "", plain, true), d.permissionFor(kind, "", plain, false)
+	create, edit := d.permissionForField(kind, "", plain, true), d.permissionForField(kind, "", plain, false)
 	may, err := d.May(person, []string{create, edit})
 	return Rights{Create: may[create], Edit: may[edit]}, err
 }
 
-// IsAgent reports whether a person works on tickets, as far as that is agreed.
+// IsAgent reports whether a person's committed roles allow editing tickets.
 func (d *Desk) IsAgent(person record.ID) bool {
-	held, err := RolesOf(d.Store(), person)
-	return err == nil && d.Rulebook().Policy.May(held, policy.TicketEdit).Allowed
+	roles, err := RolesOf(d.Store(), person)
+	return err == nil && d.Rulebook().Policy.May(roles, policy.TicketEdit).Allowed
 }

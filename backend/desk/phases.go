@@ -7,19 +7,21 @@ import (
 	"holdfast/backend/engine/workflow"
 )
 
+// IsFinalPhaseName is IsFinalPhase for the result of PhaseOf.
 func IsFinalPhaseName(phase string) bool {
 	return phase == string(workflow.Resolved) || phase == string(workflow.Closed)
 }
 
-func (d *Desk) IsFinished(one *record.State) bool {
-	phase := d.PhaseOf(one)
+// IsFinished reports whether a record is resolved or closed. A moved or merged one is neither.
+func (d *Desk) IsFinished(state *record.State) bool {
+	phase := d.PhaseOf(state)
 	return phase == string(workflow.Closed) || phase == string(workflow.Resolved)
 }
 
-// PhaseMerged is what a ticket is in that stands in another one. It is done with there, whatever its own status says.
+// PhaseMerged is the phase of a ticket that was merged into another one, whatever its own status is.
 const PhaseMerged = "merged"
 
-// MergedInto gives the ticket that one stands in, or the zero id.
+// MergedInto returns the ticket that one was merged into, or the zero id.
 func (d *Desk) MergedInto(state *record.State) record.ID {
 	return d.MergedIntoBy(d.Views(), state)
 }
@@ -32,12 +34,12 @@ func (d *Desk) MergedIntoBy(r record.Reader, state *record.State) record.ID {
 	return record.ID{}
 }
 
-// IsWorkedOnElsewhere reports whether the work on a record goes on at another site or in another ticket.
+// IsWorkedOnElsewhere reports whether a record was moved to another site or merged into another one.
 func (d *Desk) IsWorkedOnElsewhere(r record.Reader, state *record.State) bool {
 	return sitemove.MovedTo(state) != "" || d.MergedIntoBy(r, state) != (record.ID{})
 }
 
-// IsActive reports whether the work on a record is not over.
+// IsActive reports whether a record is open or paused.
 func (d *Desk) IsActive(state *record.State) bool {
 	phase := d.PhaseOf(state)
 	return phase == string(workflow.Open) || phase == string(workflow.Paused)

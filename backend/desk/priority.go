@@ -9,37 +9,38 @@ import (
 	"holdfast/backend/engine/workflow"
 )
 
-// derive gives a new ticket the priority that impact and urgency stand for. One that comes with a reason stays.
-func (d derivation) derive(fields map[string]record.Value) error {
+// setInitialPriority derives a new record's priority from impact and urgency. An override stays if it has a reason, and is an error
+// otherwise.
+func (d derivation) setInitialPriority(fields map[string]record.Value) error {
 	if len(fields[trait.FieldPriority]) > 0 {
 		if HasText(fields[trait.FieldPriorityReason]) {
 			return nil
 		}
-		return fault.New(ReasonMissing, "desk.Create", reasonWanted)
+		return fault.New(ReasonMissing, "desk.Create", priorityReasonMessage)
 	}
-	if key, ok := d.matrix(fields[trait.FieldImpact], fields[trait.FieldUrgency]); ok {
+	if key, ok := d.priorityFromMatrix(fields[trait.FieldImpact], fields[trait.FieldUrgency]); ok {
 		fields[trait.FieldPriority] = record.Text(key)
 	}
 	return nil
 }
 
-// PriorityInputs are the fields of a ticket that the configuration fills where nobody says otherwise.
+// PriorityInputs are the fields from which the priority is derived.
 var PriorityInputs = []string{trait.FieldImpact, trait.FieldUrgency}
 
-// Usual gives what a new ticket has in a field where nobody says otherwise, or "".
+// DefaultValue returns the configured default for the impact or urgency of a new ticket, and "" for any other field.
 func (d *Desk) Usual(field string) string {
-	usual := d.Rulebook().Priorities.Usual()
+	defaults := d.Rulebook().Priorities.Usual()
 	switch field {
 	case trait.FieldImpact:
-		return usual.Impact
+		return defaults.Impact
 	case trait.FieldUrgency:
-		return usual.Urgency
+		return defaults.Urgency
 	}
 	return ""
 }
 
-// fill gives a new ticket the usual impact and urgency where they are left open.
-func (d derivation) fill(fields map[string]record.Value) {
+// setPriorityDefaults sets the default impact and urgency where they are empty.
+func (d derivation) setPriorityDefaults(fields map[string]record.Value) {
 	for _, field := range PriorityInputs {
 		if len(fields[field]) == 0 {
 			fields[field] = record.Text(d.Usual(field))
@@ -47,33 +48,33 @@ func (d derivation) fill(fields map[string]record.Value) {
 	}
 }
 
-func (d derivation) matrix(impact, urgency record.Value) (key string, known bool) {
+func (d derivation) priorityFromMatrix(impact, urgency record.Value) (key string, known bool) {
 	return d.Rulebook().Priorities.Priority(impact.AsText(), urgency.AsText())
 }
 
-// withPriority adds to a change of a ticket's impact, urgency or reason the priority that follows, so that people see it before it is agreed. A
-// priority of the intent's own needs a reason beside it.
+// withPriority adds the derived priority to an edit of impact, urgency or the override reason, so that people see it before the edit is
+// committed. It fails with ReasonMissing if the edit overrides the priority without a reason.
 func (d derivation) withPriority(state *record.State, mutations []record.Mutation) ([]record.Mutation, error) {
 	if !d.Kinds().Has(state.Kind, trait.Prioritised) {
 		return mutations, nil
 	}
 	given := ValuesSetBy(mutations)[state.ID]
-	reason, reasoned := given[trait.FieldPriorityReason]
-	if settlesPriority(state, given) {
+	reason, setsReason := given[trait.FieldPriorityReason]
+	if resolvesPriorityConflict(state, given) {
 		return mutations, nil
 	}
 	if _, sets := given[trait.FieldPriority]; sets && !HasText(reason) {
-		if !reasoned {
-			return nil, fault.New(ReasonMissing, "desk.Change", reasonWanted)
+		if !setsReason {
+			return nil, fault.New(ReasonMissing, "desk.Change", priorityReasonMessage)
 		}
 		mutations = slices.DeleteFunc(slices.Clone(mutations), func(m record.Mutation) bool { return m.Field == trait.FieldPriority })
 	}
 	_, impact := given[trait.FieldImpact]
 	_, urgency := given[trait.FieldUrgency]
-	if !reasoned {
+	if !setsReason {
 		reason = state.Shown(trait.FieldPriorityReason)
 	}
-	if !impact && !urgency && !reasoned || HasText(reason) {
+	if !impact && !urgency && !setsReason || HasText(reason) {
 		return mutations, nil
 	}
 	now := func(field string) record.Value {
@@ -82,7 +83,7 @@ func (d derivation) withPriority(state *record.State, mutations []record.Mutatio
 		}
 		return state.Shown(field)
 	}
-	key, ok := d.matrix(now(trait.FieldImpact), now(trait.FieldUrgency))
+	key, ok := d.priorityFromMatrix(now(trait.FieldImpact), now(trait.FieldUrgency))
 	if !ok || state.Shown(trait.FieldPriority).AsText() == key {
 		return mutations, nil
 	}
@@ -91,9 +92,10 @@ func (d derivation) withPriority(state *record.State, mutations []record.Mutatio
 	}), nil
 }
 
-// filled gives a new ticket the usual impact and urgency, and what follows, where the program that made it was from before there were any.
-func (d *Decider) filled(e *record.Edit, state *record.State, first *record.Mutation) []record.Mutation {
-	if first.Op != record.OpCreate || e.Action == ActionImport && !halfSaid(state) && !d.leftOpen(state) {
+// backfillPriority sets the default impact and urgency, and the resulting priority, on a new ticket that lacks them because an older
+// release or an import created it.
+func (d *Decider) backfillPriority(e *record.Edit, state *record.State, first *record.Mutation) []record.Mutation {
+	if first.Op != record.OpCreate || e.Action == ActionImport && !hasOnlyImpactOrUrgency(state) && !d.isOpenWithoutPriority(state) {
 		return nil
 	}
 	set := func(field string, value record.Value) record.Mutation {
@@ -103,7 +105,7 @@ func (d *Decider) filled(e *record.Edit, state *record.State, first *record.Muta
 	for _, field := range PriorityInputs {
 		fields[field] = state.Shown(field)
 	}
-	d.desk.derivation().fill(fields)
+	d.desk.derivation().setPriorityDefaults(fields)
 	var derived []record.Mutation
 	for _, field := range PriorityInputs {
 		if len(state.Shown(field)) == 0 {
@@ -113,13 +115,13 @@ func (d *Decider) filled(e *record.Edit, state *record.State, first *record.Muta
 	if len(derived) == 0 || HasText(state.Shown(trait.FieldPriorityReason)) && len(state.Shown(trait.FieldPriority)) > 0 {
 		return derived
 	}
-	key, _ := d.desk.derivation().matrix(fields[trait.FieldImpact], fields[trait.FieldUrgency])
+	key, _ := d.desk.derivation().priorityFromMatrix(fields[trait.FieldImpact], fields[trait.FieldUrgency])
 	return append(derived, set(trait.FieldPriority, record.Text(key)))
 }
 
-// leftOpen reports whether a ticket that an import brings is still to be worked on and says nothing of how much it matters. Without a priority it would never be
-// due. Work that is over stays as the source has it.
-func (d *Decider) leftOpen(state *record.State) bool {
+// isOpenWithoutPriority reports whether an imported ticket is still open and has no impact, urgency or priority. It would then never be
+// due. Finished tickets stay as the source has them.
+func (d *Decider) isOpenWithoutPriority(state *record.State) bool {
 	for _, field := range append([]string{trait.FieldPriority}, PriorityInputs...) {
 		if len(state.Shown(field)) > 0 {
 			return false
@@ -129,31 +131,31 @@ func (d *Decider) leftOpen(state *record.State) bool {
 	return phase == workflow.Open || phase == workflow.Paused
 }
 
-// halfSaid reports whether a ticket that an import brings says how urgent it is or whom it hits, and not the other: a list that somebody keeps by hand often
-// does. What a source says of the priority itself stays as it is.
-func halfSaid(state *record.State) bool {
+// hasOnlyImpactOrUrgency reports whether an imported ticket has exactly one of impact and urgency, and no priority. That is common in
+// hand-kept lists.
+func hasOnlyImpactOrUrgency(state *record.State) bool {
 	impact, urgency := len(state.Shown(trait.FieldImpact)) > 0, len(state.Shown(trait.FieldUrgency)) > 0
 	return impact != urgency && len(state.Shown(trait.FieldPriority)) == 0
 }
 
-// priority gives what an edit makes of a ticket's priority: what impact and urgency stand for, unless somebody gave a reason for another one. What the
-// edit itself set without a reason does not count.
-func (d *Decider) priority(r record.Reader, e *record.Edit, state *record.State, given map[string]record.Value) []record.Mutation {
+// recomputePriority derives a ticket's priority again after an edit, unless it is overridden with a reason. A priority that the edit
+// sets without a reason is replaced.
+func (d *Decider) recomputePriority(r record.Reader, e *record.Edit, state *record.State, given map[string]record.Value) []record.Mutation {
 	if e.Action == ActionImport && len(state.Shown(trait.FieldPriority)) > 0 {
-		return nil // the source said so
+		return nil // an imported priority is kept
 	}
-	reason, reasoned := given[trait.FieldPriorityReason]
+	reason, setsReason := given[trait.FieldPriorityReason]
 	_, sets := given[trait.FieldPriority]
 	_, impact := given[trait.FieldImpact]
 	_, urgency := given[trait.FieldUrgency]
-	if !sets && !impact && !urgency && !reasoned || sets && HasText(reason) {
+	if !sets && !impact && !urgency && !setsReason || sets && HasText(reason) {
 		return nil
 	}
 	before, err := r.Committed(state.ID)
-	if err != nil || before != nil && settlesPriority(before, given) {
+	if err != nil || before != nil && resolvesPriorityConflict(before, given) {
 		return nil
 	}
-	want, ok := d.desk.derivation().matrix(state.Shown(trait.FieldImpact), state.Shown(trait.FieldUrgency))
+	want, ok := d.desk.derivation().priorityFromMatrix(state.Shown(trait.FieldImpact), state.Shown(trait.FieldUrgency))
 	if !ok || HasText(state.Shown(trait.FieldPriorityReason)) {
 		want = ""
 		if before != nil {
@@ -169,19 +171,20 @@ func (d *Decider) priority(r record.Reader, e *record.Edit, state *record.State,
 	}}
 }
 
-// prioritised gives what follows for a record's impact, urgency and priority from the first mutation of an edit that touches it, and all that the edit gives
-// it.
-func (d *Decider) prioritised(r record.Reader, e *record.Edit, state *record.State, first *record.Mutation, given map[string]record.Value) []record.Mutation {
+// derivePriority returns the leader's mutations of a record's impact, urgency and priority. first is the edit's first mutation of the
+// record, and given holds all values that the edit sets on it.
+func (d *Decider) derivePriority(r record.Reader, e *record.Edit, state *record.State, first *record.Mutation, given map[string]record.Value) []record.Mutation {
 	if !d.desk.Kinds().Has(state.Kind, trait.Prioritised) {
 		return nil
 	}
-	if follows := d.filled(e, state, first); len(follows) > 0 {
+	if follows := d.backfillPriority(e, state, first); len(follows) > 0 {
 		return follows
 	}
-	return d.priority(r, e, state, given)
+	return d.recomputePriority(r, e, state, given)
 }
 
-// ResolvesConflict reports whether an edit only decides between the values of a field that two people gave their reasons for without seeing each other.
+// ResolvesConflict reports whether an edit only picks one of the conflicting values of the field name, while the field reason already
+// holds a reason.
 func ResolvesConflict(state *record.State, given map[string]record.Value, name, reason string) bool {
 	value, sets := given[name]
 	field := state.Fields[name]
@@ -189,6 +192,6 @@ func ResolvesConflict(state *record.State, given map[string]record.Value, name, 
 		slices.ContainsFunc(field.Values, func(held record.Held) bool { return held.Value.Equal(value) })
 }
 
-func settlesPriority(state *record.State, given map[string]record.Value) bool {
+func resolvesPriorityConflict(state *record.State, given map[string]record.Value) bool {
 	return ResolvesConflict(state, given, trait.FieldPriority, trait.FieldPriorityReason)
 }

@@ -40,11 +40,11 @@ func repositoryKinds() []record.Kind {
 	}}
 }
 
-// VolumePublications is how many publications one record holds. Each further run of as many has a record of its own, a volume, so that a publication writes
-// anew what few others brought, and not all that were ever made.
+// VolumePublications is how many publications one record, a volume, holds. Splitting them keeps a new publication from rewriting all
+// earlier ones.
 const VolumePublications = 64
 
-// VolumeID is the id of a volume, the same in every cluster; volume 0 is the branch table itself.
+// VolumeID returns the id of a volume, which is the same in every cluster. Volume 0 is the branch table itself.
 func VolumeID(number int) record.ID {
 	if number == 0 {
 		return RepositoryID
@@ -52,7 +52,7 @@ func VolumeID(number int) record.ID {
 	return uuid.NewSHA1(RepositoryID, []byte(strconv.Itoa(number)))
 }
 
-// EachVolume calls do with what is committed of each volume, in order, as long as it gives no error.
+// EachVolume calls do with each committed volume, in order, and stops at the first error.
 func EachVolume(r record.Reader, do func(*record.State) error) error {
 	for number := 0; ; number++ {
 		state, err := r.Committed(VolumeID(number))
@@ -65,8 +65,8 @@ func EachVolume(r record.Reader, do func(*record.State) error) error {
 	}
 }
 
-// volume gives the volume that the next publication goes to, as this device sees them, and whether it has to be made.
-func (d Cluster) volume() (id record.ID, made bool, err error) {
+// nextVolume returns the volume that takes the next publication, as this device sees it, and whether it must be created.
+func (d Cluster) nextVolume() (id record.ID, isNew bool, err error) {
 	for number := 0; ; number++ {
 		id = VolumeID(number)
 		state, err := d.store.View(id)
@@ -79,8 +79,8 @@ func (d Cluster) volume() (id record.ID, made bool, err error) {
 	}
 }
 
-// Publish makes the edit that moves the published branch from one commit ("" before the first publication) to another, which only the cluster's leader can let
-// happen. pack holds the git objects that others lack.
+// Publish saves the edit that moves the published branch from one commit ("" before the first publication) to another. It takes effect
+// only if the leader accepts it. pack holds the git objects that other replicas lack.
 func (d Cluster) Publish(ctx context.Context, actor Actor, from, to string, pack []byte) (record.EditID, error) {
 	const op = "desk.Publish"
 	if len(pack) > limit.EditBytesMax/2 {
@@ -95,15 +95,15 @@ func (d Cluster) Publish(ctx context.Context, actor Actor, from, to string, pack
 	if err != nil {
 		return record.EditID{}, err
 	}
-	volume, made, err := d.volume()
+	volume, isNew, err := d.nextVolume()
 	if err != nil {
 		return record.EditID{}, err
 	}
-	// The claim comes first: whoever publishes in vain is told so, also where others made the same volume.
+	// The claim comes first, so that the loser of a race is told about it, and not that the volume already exists.
 	draft := record.Draft{Space: record.Organisation, Author: actor.Person, Action: ActionPublish, Mutations: []record.Mutation{
 		{Op: record.OpClaim, Record: RepositoryID, Field: FieldMain, Value: record.Text(to), Base: record.Text(from)},
 	}}
-	if made {
+	if isNew {
 		draft.Mutations = append(draft.Mutations, record.Mutation{Op: record.OpCreate, Record: volume, Kind: Repository})
 	}
 	draft.Mutations = append(

@@ -11,11 +11,11 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// ActionRecover is the action of edits with which a recovered cluster puts itself in order.
+// ActionRecover is the action of the edits that repair records after a cluster is recovered.
 const ActionRecover = "recover"
 
-// KeepAuthority keeps the cluster's authority, encrypted to a recovery key, where every device of the cluster finds it. It takes the place of the one before.
-// recipient is what backups are encrypted to. It gives the edit.
+// StoreAuthority saves the cluster's certificate authority, encrypted to a recovery key, in the cluster record that every device syncs.
+// It replaces the previous one. recipient is the key that backups are encrypted to. It returns the edit's id.
 func (d Cluster) KeepAuthority(ctx context.Context, actor Actor, sealed, recipient []byte) (record.EditID, error) {
 	const op = "desk.KeepAuthority"
 	state, err := d.store.View(clusterrecovery.ClusterID)
@@ -47,11 +47,11 @@ func (d Cluster) KeepAuthority(ctx context.Context, actor Actor, sealed, recipie
 	return d.appendOne(ctx, draft)
 }
 
-// ActionBackup is the action of edits that tell the cluster of a proven backup.
+// ActionBackup is the action of the edits that announce a verified backup.
 const ActionBackup = "back_up"
 
-// AnnounceBackup tells the cluster how far a proven backup goes, so that replicas need not keep their own agreed edits beside the records any more. It does
-// nothing where others go as far.
+// AnnounceBackup records how far a verified backup reaches, so that replicas no longer have to retain their own committed edits up to
+// there. It does nothing if earlier backups reach as far.
 func (d Cluster) AnnounceBackup(ctx context.Context, actor Actor, frontiers []record.Frontier) error {
 	state, err := d.store.View(clusterrecovery.ClusterID)
 	if err != nil || state == nil {
@@ -60,23 +60,23 @@ func (d Cluster) AnnounceBackup(ctx context.Context, actor Actor, frontiers []re
 	covered := clusterrecovery.Covered(state)
 	var mutations []record.Mutation
 	for _, f := range frontiers {
-		one := clusterrecovery.Coverage{Space: f.Space, Generation: f.Generation, Commit: f.Commit}
-		if !one.Further(covered[f.Space]) {
+		coverage := clusterrecovery.Coverage{Space: f.Space, Generation: f.Generation, Commit: f.Commit}
+		if !coverage.Further(covered[f.Space]) {
 			continue
 		}
-		value, err := one.Value()
+		value, err := coverage.Value()
 		if err != nil {
 			return err
 		}
 		mutations = append(mutations, record.Mutation{Op: record.OpAdd, Field: clusterrecovery.FieldCovered, Value: value})
-		covered[f.Space] = one
+		covered[f.Space] = coverage
 	}
 	if len(mutations) == 0 {
 		return nil
 	}
 	for _, element := range state.Fields[clusterrecovery.FieldCovered].Elements {
-		one, err := clusterrecovery.ReadCoverage(element.Value)
-		if err != nil || covered[one.Space].Further(one) {
+		coverage, err := clusterrecovery.ReadCoverage(element.Value)
+		if err != nil || covered[coverage.Space].Further(coverage) {
 			mutations = append(mutations, record.Mutation{Op: record.OpRemove, Field: clusterrecovery.FieldCovered, Value: element.Value, Seen: element.Adds})
 		}
 	}
@@ -84,7 +84,7 @@ func (d Cluster) AnnounceBackup(ctx context.Context, actor Actor, frontiers []re
 	return err
 }
 
-// Covered gives how far proven backups go in a space.
+// BackupCoverage returns how far verified backups reach in a space.
 func (d Cluster) Covered(space record.Space) (clusterrecovery.Coverage, error) {
 	state, err := d.store.Committed(clusterrecovery.ClusterID)
 	return clusterrecovery.Covered(state)[space], err
@@ -98,17 +98,18 @@ func (d Cluster) appendOne(ctx context.Context, draft record.Draft) (record.Edit
 	return ids[0], nil
 }
 
-// SealedAuthority gives what KeepAuthority kept, from committed state or else from what people see; nil where no recovery key was ever made.
+// SealedAuthority returns what StoreAuthority saved, or nil if no recovery key was ever created.
 func SealedAuthority(r record.Reader) ([]byte, error) {
-	return keptOfCluster(r, clusterrecovery.FieldAuthority)
+	return clusterBytes(r, clusterrecovery.FieldAuthority)
 }
 
-// BackupRecipient gives what backups are encrypted to; nil where no recovery key was ever made.
+// BackupRecipient returns the key that backups are encrypted to, or nil if no recovery key was ever created.
 func BackupRecipient(r record.Reader) ([]byte, error) {
-	return keptOfCluster(r, clusterrecovery.FieldRecipient)
+	return clusterBytes(r, clusterrecovery.FieldRecipient)
 }
 
-func keptOfCluster(r record.Reader, field string) ([]byte, error) {
+// clusterBytes decodes a base64 field of the cluster record.
+func clusterBytes(r record.Reader, field string) ([]byte, error) {
 	state, err := r.Committed(clusterrecovery.ClusterID)
 	if err != nil || state == nil {
 		return nil, err
@@ -122,8 +123,8 @@ func keptOfCluster(r record.Reader, field string) ([]byte, error) {
 	)
 }
 
-// FormerNumber keeps a number that a record had before a recovery, so that it is still found by it. It gives the edit, or none when the record has the number
-// (still, or again).
+// AddFormerNumber records a number that a record had before a recovery, so that it is still found by it. It returns the edit's id, or
+// zero if the record already has the number.
 func (d Cluster) FormerNumber(ctx context.Context, actor Actor, id record.ID, number string) (record.EditID, error) {
 	state, err := d.store.View(id)
 	if err != nil || state == nil {
@@ -142,8 +143,9 @@ func (d Cluster) FormerNumber(ctx context.Context, actor Actor, id record.ID, nu
 	}})
 }
 
-// Reinstate makes the device that recovered the cluster one of its nodes, and, where it was none, its person an administrator: whoever holds the recovery key
-// sets the cluster up again, also when no administrator's device is left. It gives the edit, or none when the cluster knows the device as a node.
+// Reinstate makes the device that recovered the cluster a node and, if it was a desktop, makes its person an administrator. That lets
+// the holder of the recovery key rebuild the cluster even if no administrator's device is left. It returns the edit's id, or zero if
+// the device's record needs no update.
 func (d Cluster) Reinstate(ctx context.Context, f DeviceFacts) (record.EditID, error) {
 	id := identity.DeviceRecord(record.DeviceOf(f.Key))
 	state, err := d.store.View(id)
@@ -151,11 +153,11 @@ func (d Cluster) Reinstate(ctx context.Context, f DeviceFacts) (record.EditID, e
 		return record.EditID{}, err
 	}
 	if state == nil { // it was restored from a backup
-		return d.appendTogether(ctx, ActionRecover, []Creation{DeviceCreation(f)})
+		return d.appendCreations(ctx, ActionRecover, []Creation{DeviceCreation(f)})
 	}
 	draft := record.Draft{Space: record.Organisation, Action: ActionRecover}
 	if state.Shown(identity.FieldRole).AsText() != identity.RoleNode {
-		if err := d.empower(ctx, f.Person); err != nil {
+		if err := d.makeAdministrator(ctx, f.Person); err != nil {
 			return record.EditID{}, err
 		}
 	}
@@ -173,8 +175,8 @@ func (d Cluster) Reinstate(ctx context.Context, f DeviceFacts) (record.EditID, e
 	return d.appendOne(ctx, draft)
 }
 
-// empower makes a person an active administrator.
-func (d Cluster) empower(ctx context.Context, id record.ID) error {
+// makeAdministrator makes a person an active administrator.
+func (d Cluster) makeAdministrator(ctx context.Context, id record.ID) error {
 	state, err := d.store.View(id)
 	if err != nil || state == nil {
 		return err

@@ -11,13 +11,13 @@ import (
 	"holdfast/backend/engine/reference"
 )
 
-// NameHistory knows what records are and were called. It is safe for concurrent use.
+// NameHistory knows the current and former names of records. It is safe for concurrent use.
 type NameHistory interface {
 	// OfRecord lists the names of one record.
 	OfRecord(state *record.State) []reference.Tenure
-	// OfName lists who had a name among the records of a kind that are not archived.
+	// OfName lists the records of a kind that have or had a name, without archived ones.
 	OfName(kind, name string) []reference.Tenure
-	// Published gives the time since which a file contains a name.
+	// Published returns the time since which a configuration file has contained a name.
 	Published(name reference.Name) clock.Stamp
 }
 
@@ -33,7 +33,7 @@ func (d *Desk) NameFields(kind string) []string {
 	return append([]string{definition.Title}, d.RulesOf(kind).NameFields...)
 }
 
-// currentNames is the NameHistory of a desk that was given none: it knows only what a record at hand is called now.
+// currentNames is the default NameHistory. It knows only the current names of a given record.
 type currentNames struct{ desk *Desk }
 
 func (c currentNames) OfRecord(state *record.State) []reference.Tenure {
@@ -44,7 +44,7 @@ func (currentNames) OfName(string, string) []reference.Tenure { return nil }
 
 func (currentNames) Published(reference.Name) clock.Stamp { return 0 }
 
-// Refers reports whether one of the names in a configuration file means a record, which may be nil.
+// Refers reports whether any of the names in a configuration file refers to a record, which may be nil.
 func (d *Desk) Refers(state *record.State, file string, names ...string) bool {
 	if state == nil || len(names) == 0 {
 		return false
@@ -68,7 +68,7 @@ func (d *Desk) Refers(state *record.State, file string, names ...string) bool {
 	})
 }
 
-// Referenced gives the records of a kind that a name in a configuration file means.
+// Referenced returns the records of a kind that a name in a configuration file refers to.
 func (d *Desk) Referenced(kind, file, name string) []record.ID {
 	if id, err := uuid.Parse(name); err == nil {
 		if state, err := d.store.View(id); err == nil && state != nil && state.Kind == kind {

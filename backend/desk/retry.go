@@ -8,9 +8,9 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Retry makes the change of a parked edit anew, against the record as it is now, and settles the parked one with it.
-// Entries that the record already has are skipped.
-// It gives the record. Faults: the reason's code when it would be refused again; fault.Conflict (it changes several records); fault.NotFound.
+// Retry saves a parked edit again, based on the record's current state, and marks the parked one as settled. Entries that the record
+// already has are skipped. It returns the record's id. It fails with the refusal's code if the edit would be refused again, with
+// fault.Conflict if it touches several records, and with fault.NotFound.
 func (d *Desk) Retry(ctx context.Context, actor Actor, parked *record.Edit) (record.ID, error) {
 	const op = "desk.Retry"
 	if len(parked.Mutations) == 0 {
@@ -44,7 +44,7 @@ func (d *Desk) Retry(ctx context.Context, actor Actor, parked *record.Edit) (rec
 		if m.Op == record.OpSettle || HasAllEntries(state, []record.Mutation{m}) {
 			continue
 		}
-		if err := renew(d, actor, parked, state, &m); err != nil {
+		if err := rebaseMutation(d, actor, parked, state, &m); err != nil {
 			return id, err
 		}
 		again = append(again, m)
@@ -53,8 +53,8 @@ func (d *Desk) Retry(ctx context.Context, actor Actor, parked *record.Edit) (rec
 	return id, err
 }
 
-// renew lets a step or a claim start from what the record says now; one that would be refused again is a fault.
-func renew(d *Desk, actor Actor, parked *record.Edit, state *record.State, m *record.Mutation) error {
+// rebaseMutation bases a transition or a claim on the record's current value. It fails if the mutation would be refused again.
+func rebaseMutation(d *Desk, actor Actor, parked *record.Edit, state *record.State, m *record.Mutation) error {
 	const op = "desk.Retry"
 	switch m.Op {
 	case record.OpTransition:

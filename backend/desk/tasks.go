@@ -15,7 +15,7 @@ import (
 	"holdfast/backend/service/task"
 )
 
-// Tasks gives what has to be done for a record, in the order that people gave it.
+// Tasks returns the tasks of a record in their display order, without archived ones.
 func (d *Desk) Tasks(of record.ID) ([]*record.State, error) {
 	var tasks []*record.State
 	for _, id := range d.Having(task.Task, map[string][]string{task.FieldFor: {of.String()}}) {
@@ -31,7 +31,8 @@ func (d *Desk) Tasks(of record.ID) ([]*record.State, error) {
 	return tasks, nil
 }
 
-// TasksWithMerged gives the tasks of a record, then those of the tickets that were merged into it; of an event, those of all its records.
+// TasksWithMerged returns the tasks of a record, followed by those of the tickets merged into it. KindRules.Family may name other
+// records.
 func (d *Desk) TasksWithMerged(of record.ID) ([]*record.State, error) {
 	state, err := d.store.View(of)
 	if err != nil || state == nil {
@@ -58,7 +59,7 @@ func (d *Desk) TasksWithMerged(of record.ID) ([]*record.State, error) {
 	return all, nil
 }
 
-// OpenTasks counts those of them that are still to be done.
+// CountOpenTasks counts the open and paused tasks among TasksWithMerged.
 func (d *Desk) OpenTasks(of record.ID) (int, error) {
 	tasks, err := d.TasksWithMerged(of)
 	open := 0
@@ -70,11 +71,11 @@ func (d *Desk) OpenTasks(of record.ID) (int, error) {
 	return open, err
 }
 
-// PlannedTasks gives what makes the tasks of a new record, as part of the edit that makes the record.
+// PlannedTasks returns the mutations that create the tasks of a creation, for the edit that creates the record.
 func (d *Desk) PlannedTasks(actor Actor, of record.ID, c Creation) ([]record.Mutation, error) {
 	var made []record.Mutation
 	for place, planned := range c.Tasks {
-		// The order is that of the instants at which tasks are made; these come before all that people add.
+		// Tasks are ordered by their creation time by default, so these small numbers come before all tasks that people add.
 		one := Creation{Kind: task.Task, ID: uuid.NewSHA1(of, []byte("planned task "+strconv.Itoa(place))), Site: c.Site, Fields: map[string]record.Value{
 			task.FieldFor: record.Ref(of), task.FieldPlace: record.Integer(int64(place + 1)), trait.FieldTitle: record.Text(planned.Title),
 			trait.FieldDescription: record.Text(planned.Description), trait.FieldTeam: c.Fields[trait.FieldTeam], task.FieldPart: record.Text(planned.Part),
@@ -124,11 +125,11 @@ func (d *Desk) MoveTask(ctx context.Context, actor Actor, id, before record.ID) 
 	if len(intents) == 0 {
 		return nil
 	}
-	return allTogether(ctx, d, actor, intents)
+	return editAllOrNone(ctx, d, actor, intents)
 }
 
-// allTogether makes changes of several records of which none makes sense without the others.
-func allTogether(ctx context.Context, d *Desk, actor Actor, intents []Intent) error {
+// editAllOrNone edits several records in one batch, and saves nothing if any of them would be refused.
+func editAllOrNone(ctx context.Context, d *Desk, actor Actor, intents []Intent) error {
 	planned, err := d.ChangeTogether(ctx, actor, intents, true)
 	if err != nil {
 		return err
@@ -140,10 +141,11 @@ func allTogether(ctx context.Context, d *Desk, actor Actor, intents []Intent) er
 	return err
 }
 
-// ActionFulfil is the action of the edits that make the tasks of what was approved, open each when its turn has come, and end the request with the last one.
+// ActionFulfil is the action of the edits that create the tasks of an approved request, open each in its turn, and resolve the request
+// after the last one.
 const ActionFulfil = "fulfil"
 
-// IsTaskReady reports whether a task waits for nothing any more.
+// IsTaskReady reports whether a task is still waiting although all its predecessors are finished.
 func (d *Desk) IsTaskReady(one *record.State, all []*record.State) bool {
 	after := one.Fields[task.FieldAfter].Elements
 	if one.Shown(trait.FieldStatus).AsText() != task.Waiting || len(after) == 0 {
@@ -154,7 +156,7 @@ func (d *Desk) IsTaskReady(one *record.State, all []*record.State) bool {
 	})
 }
 
-// openSuccessors opens the tasks that waited for nothing but one which its author now ends, so that work goes on without a network too.
+// openSuccessors opens the tasks that waited only for one which its author now closes, so that work also continues offline.
 func openSuccessors(d *Desk, actor Actor, ended *record.State, mutations []record.Mutation) ([]record.Draft, error) {
 	to := ValuesSetBy(mutations)[ended.ID][trait.FieldStatus].AsText()
 	if to == "" || d.Phase(task.Task, to) != string(workflow.Closed) || len(ended.Shown(task.FieldFor)) == 0 {

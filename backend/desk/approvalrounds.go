@@ -1,0 +1,332 @@
+package desk
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/google/uuid"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/service/approval"
+)
+
+// ApprovalOpen is the code of a transition that one person may not take, because other approvers have not decided yet.
+const ApprovalOpen fault.Code = "approval_open"
+
+// advanceApproval derives what an edit means for a record's approval: it starts a round, counts the votes, and takes the transition
+// that they result in. If a field under approval changes, a new round starts.
+func (d *Decider) advanceApproval(r record.Reader, e *record.Edit, state *record.State, derived []record.Mutation) []record.Mutation {
+	kind, known := d.desk.Kinds().Kind(state.Kind)
+	machine, hasWorkflow := d.desk.MachineOf(state)
+	if !known || !hasWorkflow || !kind.Has(trait.Approved) || e.Action == ActionImport {
+		return nil
+	}
+	round := approval.RoundOn(state)
+	formless := len(state.Shown(trait.FieldForm)) == 0
+	if round == nil && formless && d.desk.Rulebook().Approvals[state.Kind] == nil {
+		return nil
+	}
+	before, err := r.Committed(state.ID)
+	if err != nil {
+		return nil
+	}
+	if before == nil {
+		before = &record.State{}
+	}
+	field := workflowField(kind)
+	was, now := before.Shown(field).AsText(), state.Shown(field).AsText()
+	for i := range derived {
+		if m := &derived[i]; m.Op == record.OpTransition && m.Record == state.ID {
+			now = m.Value.AsText()
+		}
+	}
+	if was == "" && now == machine.Initial() {
+		if to := firstApprovalState(machine); to != "" && !formless && d.desk.Approvals().approvalPolicy(state) != nil {
+			return d.submitForApproval(r, e, machine, state, field, to)
+		}
+	}
+	if _, _, asks := machine.Decision(now); !asks {
+		if from, judged := machine.JudgedFrom(now); judged && now == was && fieldDiffers(before, state, trait.FieldVotes) && round != nil {
+			if result := approval.Tally(round, approval.VotesOn(state)); result.Outcome == approval.Refused {
+				return d.concludeRound(r, e, machine, state, from, &result) // a rejection that was made first has arrived last
+			}
+		}
+		return append(d.implicitVote(machine, e, state, round, was, now), updateDeciders(state, nil)...)
+	}
+	changed := slices.ContainsFunc(kind.Fields, func(f record.Definition) bool { return f.Judged && fieldDiffers(before, state, f.Name) })
+	if now != was || changed {
+		return d.startRound(r, e, machine, state, round, now)
+	}
+	if round == nil || len(round.Groups) == 0 {
+		return updateDeciders(state, nil)
+	}
+	result := approval.Tally(round, approval.VotesOn(state))
+	if result.Outcome != approval.Waiting && !d.desk.Approvals().isOnHold(state) {
+		if step := d.concludeRound(r, e, machine, state, now, &result); step != nil {
+			return append(step, updateDeciders(state, nil)...)
+		}
+	}
+	return updateDeciders(state, d.pendingVoters(r, state, round, &result))
+}
+
+// firstApprovalState returns the state that awaits approval and that anybody may reach from the initial state in one transition, or "".
+func firstApprovalState(machine *workflow.Machine) string {
+	for _, next := range machine.Next(machine.Initial()) {
+		if _, _, asks := machine.Decision(next.To); asks && len(next.Roles) == 0 {
+			return next.To
+		}
+	}
+	return ""
+}
+
+// submitForApproval moves a new record to the state that awaits approval and starts its round, so that filling in a form is enough. A
+// record that lacks a required field stays where it is.
+func (d *Decider) submitForApproval(r record.Reader, e *record.Edit, machine *workflow.Machine, state *record.State, field, to string) []record.Mutation {
+	from := machine.Initial()
+	if len(machine.Missing(from, to, func(name string) bool { return IsFilled(state, name) })) > 0 {
+		return nil
+	}
+	asked := d.startRound(r, e, machine, state, nil, to)
+	if asked == nil {
+		return nil
+	}
+	return append([]record.Mutation{{
+		Op: record.OpTransition, Record: state.ID, Field: field, From: from, Value: record.Text(to), Seen: state.SeenIn(field),
+	}}, asked...)
+}
+
+// startRound starts an approval round. If nobody is eligible, the round has no approvers until it is rerouted or an administrator
+// assigns one.
+func (d *Decider) startRound(
+	r record.Reader, e *record.Edit, machine *workflow.Machine, state *record.State, former *approval.Round, status string,
+) []record.Mutation {
+	yes, _, _ := machine.Decision(status)
+	round := d.newRound(r, e, state, former, yes)
+	if d.desk.Approvals().needsNoApproval(state) {
+		return append(approveAutomatically(state, &round, yes), updateDeciders(state, nil)...)
+	}
+	if former == nil && len(round.Groups) == 0 && d.desk.Approvals().unfilledGroup(state, &round) == nil {
+		return nil
+	}
+	result := approval.Tally(&round, nil)
+	return append([]record.Mutation{roundEntry(state, &round)}, updateDeciders(state, d.pendingVoters(r, state, &round, &result))...)
+}
+
+// newRound returns the approval round that an edit starts. Its id is derived from that edit, so that every device knows it in advance.
+func (d *Decider) newRound(r record.Reader, e *record.Edit, state *record.State, former *approval.Round, yes workflow.Transition) approval.Round {
+	requester := cmp.Or(d.desk.RulesOf(state.Kind).Approval.RequesterField, trait.FieldCaller)
+	round := approval.Round{ID: roundID(state.ID, e.ID), Turn: 1, Requester: state.Ref(requester)}
+	if d.desk.RulesOf(state.Kind).Approval.OwnerRequests {
+		round.Requester = state.Shown(trait.FieldOwner).AsRef()
+	}
+	if round.Requester == (record.ID{}) {
+		round.Requester = state.Created.Author
+	}
+	if former != nil {
+		round.Turn = former.Turn + 1
+	}
+	if filer := state.Created.Author; filer != round.Requester {
+		round.Filer = filer
+	}
+	if policy := d.desk.Approvals().approvalPolicy(state); policy != nil {
+		round.Groups = d.eligibleGroups(r, state, round, policy, yes)
+		if policy.Days > 0 {
+			round.Until = e.Time.Add(time.Duration(policy.Days) * 24 * time.Hour)
+		}
+	}
+	return round
+}
+
+// eligibleGroups returns the groups of a policy with the people who can currently approve in a round.
+func (d *Decider) eligibleGroups(
+	r record.Reader, state *record.State, round approval.Round, policy *approval.Policy, yes workflow.Transition,
+) []approval.Group {
+	round.Groups = nil
+	for _, asked := range policy.Groups {
+		seats := round.Seats(d.resolveApprovers(r, state, &asked))
+		if len(seats) == 0 {
+			seats = round.Seats(d.peopleAllowedTo(r, yes))
+		}
+		if len(seats) > 0 {
+			round.Groups = append(round.Groups, approval.Group{Label: asked.Label, Quorum: asked.Quorum, Advisory: asked.Advisory, Seats: seats})
+		}
+	}
+	unanswered := approval.Tally(&round, nil)
+	groups, _ := approval.Reroute(&round, &unanswered, d.substitutes(r, state, yes))
+	return groups
+}
+
+func roundID(of record.ID, asking record.EditID) record.ID {
+	return uuid.NewSHA1(of, []byte("round "+asking.String()))
+}
+
+// approveAutomatically records a round without approvers and takes the approving transition.
+func approveAutomatically(state *record.State, round *approval.Round, yes workflow.Transition) []record.Mutation {
+	return []record.Mutation{
+		roundEntry(state, round),
+		{
+			Op: record.OpTransition, Record: state.ID, Field: trait.FieldStatus, From: yes.From, Value: record.Text(yes.To),
+			Seen: state.SeenIn(trait.FieldStatus),
+		},
+	}
+}
+
+// pendingVoters returns the approvers who have not voted yet, and their deputies.
+func (d *Decider) pendingVoters(r record.Reader, state *record.State, round *approval.Round, result *approval.Result) []record.ID {
+	var voters []record.ID
+	for _, seat := range result.Open() {
+		voters = append(append(voters, seat), deputiesOf(r, state, seat)...)
+	}
+	return round.Seats(voters)
+}
+
+// updateDeciders returns the mutations that make a record's set of pending approvers equal to wanted.
+func updateDeciders(state *record.State, wanted []record.ID) []record.Mutation {
+	var derived []record.Mutation
+	listed := map[record.ID]bool{}
+	for _, element := range state.Fields[trait.FieldDeciders].Elements {
+		listed[element.Value.AsRef()] = true
+		if !slices.Contains(wanted, element.Value.AsRef()) {
+			gone := record.Mutation{Op: record.OpRemove, Record: state.ID, Field: trait.FieldDeciders, Value: element.Value}
+			state.Complete(&gone)
+			derived = append(derived, gone)
+		}
+	}
+	for _, person := range wanted {
+		if !listed[person] {
+			derived = append(derived, record.Mutation{Op: record.OpAdd, Record: state.ID, Field: trait.FieldDeciders, Value: record.Ref(person)})
+		}
+	}
+	return derived
+}
+
+// concludeRound returns the transition that the votes result in, with the reasons of those who rejected. from is the state that awaited
+// approval. It returns nil if the workflow has no such transition, or if a field is missing that a person has to fill in.
+func (d *Decider) concludeRound(
+	r record.Reader, e *record.Edit, machine *workflow.Machine, state *record.State, from string, result *approval.Result,
+) []record.Mutation {
+	yes, no, _ := machine.Decision(from)
+	to := yes.To
+	var reasons []string
+	if result.Outcome == approval.Refused {
+		to = no.To
+		for _, vote := range result.Counted {
+			if !vote.Yes {
+				reasons = append(reasons, vote.Reason)
+			}
+		}
+	}
+	missing := machine.Missing(from, to, func(name string) bool { return IsFilled(state, name) })
+	if to == "" || len(reasons) == 0 && len(missing) > 0 {
+		return nil
+	}
+	const field = trait.FieldStatus
+	step := record.Mutation{Op: record.OpTransition, Record: state.ID, Field: field, From: state.Shown(field).AsText(), Value: record.Text(to), Seen: state.SeenIn(field)}
+	derived := []record.Mutation{step}
+	for _, name := range missing {
+		derived = append(derived, record.Mutation{
+			Op: record.OpSet, Record: state.ID, Field: name, Value: record.Text(strings.Join(reasons, "; ")), Seen: state.SeenIn(name),
+		})
+	}
+	return append(derived, d.desk.Transitions().PhaseMarks(r, e, state, &step)...)
+}
+
+// implicitVote records a vote for an approver who decided by taking the transition directly, as releases from before voting do.
+func (d *Decider) implicitVote(machine *workflow.Machine, e *record.Edit, state *record.State, round *approval.Round, was, now string) []record.Mutation {
+	yes, no, asked := machine.Decision(was)
+	if !asked || round == nil || now != yes.To && now != no.To || !round.Asks(e.Author) || round.Own(e.Author) {
+		return nil
+	}
+	vote := approval.Vote{Round: round.ID, Seat: e.Author, Yes: now == yes.To, Reason: state.Shown(trait.FieldRejectReason).AsText()}
+	return []record.Mutation{{
+		Op: record.OpAppend, Record: state.ID, Field: trait.FieldVotes, Item: uuid.NewSHA1(state.ID, []byte("vote "+e.ID.String())), Value: vote.Entry(),
+	}}
+}
+
+// Transition adds the approval rule to Decider.Transition: until the round's deadline, a person may approve or reject by a transition
+// only if their vote alone decides.
+func (d timedDecider) Transition(r record.Reader, s *record.State, e *record.Edit, m *record.Mutation) *record.Reason {
+	if d.desk.Approvals().repeatsUrgentApproval(s, m) {
+		return nil
+	}
+	if reason := d.Decider.Transition(r, s, e, m); reason != nil || e.Author == (record.ID{}) || e.Action == ActionImport {
+		return reason
+	}
+	return d.desk.Approvals().approvalRefusal(s, m, e.Author, min(e.Time, d.at))
+}
+
+// approvalRefusal returns the reason why a person may not take a transition at an instant: the record is on hold, or the round needs
+// more votes than theirs. It returns nil if they may.
+func (d Approvals) approvalRefusal(state *record.State, m *record.Mutation, person record.ID, at clock.Stamp) *record.Reason {
+	machine, hasWorkflow := d.MachineOf(state)
+	round := approval.RoundOn(state)
+	if hasWorkflow && d.isOnHold(state) && !isCancellation(machine, m.Value.AsText()) {
+		return &record.Reason{Code: string(OnHold), Sentence: "It is on hold. Take the hold off first, or cancel it."}
+	}
+	if !hasWorkflow || round == nil || len(round.Groups) == 0 {
+		return nil
+	}
+	yes, no, asks := machine.Decision(state.Shown(m.Field).AsText())
+	to := m.Value.AsText()
+	if !asks || to != yes.To && to != no.To || round.Until != 0 && at >= round.Until && !round.Own(person) {
+		return nil
+	}
+	wanted := approval.Refused
+	if to == yes.To {
+		wanted = approval.Approved
+	}
+	own := approval.Vote{Round: round.ID, Seat: person, By: person, Yes: to == yes.To, At: at}
+	if result := approval.Tally(round, append(approval.VotesOn(state), own)); result.Outcome == wanted {
+		return nil
+	}
+	return &record.Reason{
+		Code:     string(ApprovalOpen),
+		Sentence: "Others are asked to decide on this, and it takes more votes than yours. It goes on by itself once they have voted.",
+	}
+}
+
+// OnHold is the code of a transition that is refused because the record is on hold.
+const OnHold fault.Code = "on_hold"
+
+// isOnHold reports whether a record's approval is suspended. Nobody is asked about it then, and it can only be cancelled.
+func (d Approvals) isOnHold(state *record.State) bool {
+	return state.Shown(d.RulesOf(state.Kind).Approval.HoldField).AsFlag()
+}
+
+// isCancellation reports whether a state ends a record without its work being done.
+func isCancellation(machine *workflow.Machine, to string) bool {
+	return slices.Contains(machine.Required("", to), trait.FieldCancelReason)
+}
+
+// CheckApproval returns at once the error with which the leader would refuse a transition that other approvers still have to decide.
+func (d Approvals) HeldBack(state *record.State, person record.ID, mutations []record.Mutation, now time.Time) error {
+	for i := range mutations {
+		if mutations[i].Op != record.OpTransition {
+			continue
+		}
+		if reason := d.approvalRefusal(d.withPredictedRound(state), &mutations[i], person, clock.At(now)); reason != nil {
+			return fault.New(fault.Code(reason.Code), "desk.Change", reason.Sentence)
+		}
+	}
+	return nil
+}
+
+// OfferedTransitionsAt is like OfferedTransitions, but also disallows the transitions that other approvers still have to decide at that
+// instant.
+func (d *Desk) StepsAt(state *record.State, field string, person record.ID, now time.Time) ([]Step, error) {
+	steps, err := d.Steps(state, field, person)
+	state = d.Approvals().withPredictedRound(state)
+	for i := range steps {
+		m := record.Mutation{Op: record.OpTransition, Record: state.ID, Field: field, Value: record.Text(steps[i].To)}
+		if reason := d.Approvals().approvalRefusal(state, &m, person, clock.At(now)); reason != nil && steps[i].Allowed {
+			steps[i].Allowed, steps[i].Why = false, reason.Sentence
+		}
+	}
+	return steps, err
+}

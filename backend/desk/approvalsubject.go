@@ -1,0 +1,249 @@
+package desk
+
+import (
+	"slices"
+	"strings"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/service/approval"
+)
+
+// SubjectChanged is the code of an approval or rejection of a record that changed after the approver had seen it.
+const JudgedChanged fault.Code = "judged_changed"
+
+// subjectVersion identifies the version of a record's fields under approval, by listing the edits that contributed to each. It holds
+// ids and no values, so that it never contains erased content. It is nil if the kind has no such fields.
+func subjectVersion(kind *record.Kind, state *record.State) record.Value {
+	seen := map[string]record.Value{}
+	for _, field := range kind.Fields {
+		if !field.Judged {
+			continue
+		}
+		var ids []string
+		for _, id := range contributingEdits(state, field.Name) {
+			ids = append(ids, id.String())
+		}
+		seen[field.Name] = record.Text(strings.Join(ids, " "))
+	}
+	if len(seen) == 0 {
+		return nil
+	}
+	return record.Named(seen)
+}
+
+// contributingEdits returns the edits that wrote a field's current values, entries and members.
+func contributingEdits(state *record.State, name string) []record.EditID {
+	field := state.Fields[name]
+	ids := field.Seen()
+	for i := range field.Items {
+		ids = append(ids, field.Items[i].Edit)
+	}
+	for _, element := range field.Elements {
+		ids = append(ids, element.Adds...)
+	}
+	return ids
+}
+
+// SubjectVersion returns the version of a record's fields under approval, or nil if it has none. A page sends it back with a
+// transition, so that the decision applies to what was displayed and not to edits that arrived since.
+func (d Approvals) Sight(state *record.State) record.Value {
+	kind, known := d.Kinds().Kind(state.Kind)
+	if !known {
+		return nil
+	}
+	return subjectVersion(kind, state)
+}
+
+// bindToSubjectVersion stores in an approving or rejecting transition the version that its author saw: the one that the page sent, or
+// else the current one. It fails with SubjectChanged if the record has changed since.
+func (d Approvals) bindToSubjectVersion(state *record.State, m *record.Mutation) error {
+	if m.Op != record.OpTransition {
+		return nil
+	}
+	kind, known := d.Kinds().Kind(state.Kind)
+	machine, hasWorkflow := d.MachineOf(state)
+	if !known || !hasWorkflow || !machine.Judges(state.Shown(m.Field).AsText(), m.Value.AsText()) {
+		m.Base = nil
+		return nil
+	}
+	if len(m.Base) == 0 {
+		m.Base = subjectVersion(kind, state)
+	}
+	if reason := refuseChangedSubject(kind, machine, state, record.EditID{}, m); reason != nil {
+		return fault.New(JudgedChanged, "desk.Change", reason.Sentence)
+	}
+	return nil
+}
+
+// unseenFields returns the labels of the fields under approval that have changed since the author of a transition saw them. Transitions
+// from older releases carry no version and have none. own is the transition's edit, whose other mutations its author has seen.
+func unseenFields(kind *record.Kind, state *record.State, own record.EditID, m *record.Mutation) []string {
+	saw := m.Base.AsNamed()
+	var labels []string
+	for _, field := range kind.Fields {
+		known, bound := saw[field.Name]
+		if !field.Judged || !bound {
+			continue
+		}
+		ids := append(strings.Fields(known.AsText()), own.String())
+		if slices.ContainsFunc(contributingEdits(state, field.Name), func(id record.EditID) bool { return !slices.Contains(ids, id.String()) }) {
+			labels = append(labels, lower(field.Label))
+		}
+	}
+	return labels
+}
+
+// checkSubjectUnchanged refuses a decision whose author has not seen the current values of the fields under approval.
+func (d *Decider) checkSubjectUnchanged(machine *workflow.Machine, state *record.State, own record.EditID, m *record.Mutation) *record.Reason {
+	kind, known := d.desk.Kinds().Kind(state.Kind)
+	if !known {
+		return nil
+	}
+	return refuseChangedSubject(kind, machine, state, own, m)
+}
+
+func refuseChangedSubject(kind *record.Kind, machine *workflow.Machine, state *record.State, own record.EditID, m *record.Mutation) *record.Reason {
+	changed := unseenFields(kind, state, own, m)
+	if len(changed) == 0 {
+		return nil
+	}
+	return &record.Reason{Code: string(JudgedChanged), Sentence: "It was changed (" + strings.Join(changed, ", ") + ") before this decision arrived: " +
+		machine.Label(m.Value.AsText()) + " was meant for what it said before. Look at what changed, and decide again."}
+}
+
+// revertApproval returns the transition back to the state that awaits approval, if an edit changes what somebody else has approved and
+// the work has not begun.
+func (d *Decider) revertApproval(r record.Reader, e *record.Edit, state *record.State) []record.Mutation {
+	kind, known := d.desk.Kinds().Kind(state.Kind)
+	before, err := r.Committed(state.ID)
+	if !known || err != nil || before == nil || e.Author == (record.ID{}) || e.Action == ActionImport {
+		return nil
+	}
+	machine, hasWorkflow := d.desk.MachineOf(before) // the workflow under which it was approved
+	if !hasWorkflow {
+		return nil
+	}
+	status := workflowField(kind)
+	decided := before.Fields[status]
+	from, judged := machine.JudgedFrom(before.Shown(status).AsText())
+	if !judged || len(decided.Values) == 0 || decided.Values[0].Author == e.Author && d.desk.Approvals().decidedWithoutRound(before) ||
+		!state.Shown(status).Equal(before.Shown(status)) {
+		return nil
+	}
+	if !slices.ContainsFunc(kind.Fields, func(f record.Definition) bool { return f.Judged && fieldDiffers(before, state, f.Name) }) {
+		return nil
+	}
+	sameOrder := len(state.Shown(trait.FieldForm)) > 0 && !fieldDiffers(before, state, trait.FieldForm) &&
+		!fieldDiffers(before, state, trait.FieldAnswers)
+	if sameOrder && d.desk.Approvals().needsNoApproval(before) && d.desk.Approvals().needsNoApproval(state) {
+		return nil // a new round would ask nobody and only repeat the tasks
+	}
+	return []record.Mutation{{
+		Op: record.OpTransition, Record: state.ID, Field: status, From: before.Shown(status).AsText(), Value: record.Text(from), Seen: state.SeenIn(status),
+	}}
+}
+
+// decidedWithoutRound reports whether a record's decision rests on the transition alone, because it has no round or never had an
+// approver.
+func (d Approvals) decidedWithoutRound(state *record.State) bool {
+	round := approval.RoundOn(state)
+	return round == nil || !everHadApprovers(state) && d.unfilledGroup(state, round) != nil
+}
+
+// fieldDiffers reports whether a field has a different value, number of entries or members in two states of a record.
+func fieldDiffers(before, after *record.State, field string) bool {
+	was, is := before.Fields[field], after.Fields[field]
+	same := func(a, b record.Element) bool { return a.Value.Equal(b.Value) }
+	return !before.Shown(field).Equal(after.Shown(field)) || len(was.Items) != len(is.Items) || !slices.EqualFunc(was.Elements, is.Elements, same)
+}
+
+// HasApprovalFields reports whether records of a kind have fields that approvals are bound to.
+func (d Approvals) Judged(kindName string) bool {
+	kind, known := d.Kinds().Kind(kindName)
+	return known && slices.ContainsFunc(kind.Fields, func(f record.Definition) bool { return f.Judged })
+}
+
+// Difference is how a field under approval changed after an approver had seen it.
+type Difference struct {
+	Field record.Definition
+	Then  record.Value // nil if the field was empty, and for a new list entry
+	Now   record.Value
+}
+
+// ChangesSinceDecision returns, from a record's history, how its fields under approval changed after the author of decision saw them.
+// If decision is nil, it compares with the last applied decision, and returns nothing if there is none.
+func (d Approvals) Differences(kindName string, changes []record.Change, decision *record.Edit) []Difference {
+	kind, known := d.Kinds().Kind(kindName)
+	machine, hasWorkflow := d.Machine(kindName)
+	if !known || !hasWorkflow {
+		return nil
+	}
+	changes = slices.DeleteFunc(slices.Clone(changes), func(c record.Change) bool { return c.Result == record.Parked || c.Result == record.Poison })
+	last := -1
+	for i := range changes {
+		if c := &changes[i]; c.Field == workflowField(kind) && machine.Judges(c.From.AsText(), c.To.AsText()) {
+			last = i
+		}
+	}
+	if decision != nil && decision.Mutations[0].Field == trait.FieldVotes { // a vote applies to the version that started its round
+		vote := decision.Mutations[0]
+		round := approval.VoteIn(vote.Value, decision.Author, 0).Round
+		decision, last = nil, -1
+		for i := range changes {
+			if roundID(vote.Record, changes[i].Edit) == round {
+				last = i
+			}
+		}
+	}
+	var found []Difference
+	for _, field := range kind.Fields {
+		if !field.Judged {
+			continue
+		}
+		saw := func(i int) bool { return i <= last }
+		if decision != nil {
+			ids := editsSeenBy(decision, field.Name)
+			saw = func(i int) bool { return slices.Contains(ids, changes[i].Edit.String()) }
+		} else if last < 0 {
+			return nil
+		}
+		found = append(found, unseenChanges(field, changes, saw)...)
+	}
+	return found
+}
+
+// editsSeenBy returns the edits of a field that the author of a decision saw.
+func editsSeenBy(decision *record.Edit, field string) []string {
+	for i := range decision.Mutations {
+		if m := &decision.Mutations[i]; m.Op == record.OpTransition {
+			return strings.Fields(m.Base.AsNamed()[field].AsText())
+		}
+	}
+	return nil
+}
+
+// unseenChanges returns how a field differs from what was seen. saw reports whether the history row with an index was seen.
+func unseenChanges(field record.Definition, changes []record.Change, saw func(int) bool) []Difference {
+	var then, now record.Value
+	var added []Difference
+	for i := range changes {
+		switch c := &changes[i]; {
+		case c.Field != field.Name:
+		case field.Rule == record.RuleList, field.Rule == record.RuleSet:
+			if !saw(i) {
+				added = append(added, Difference{Field: field, Then: c.From, Now: c.To})
+			}
+		default:
+			if now = c.To; saw(i) {
+				then = c.To
+			}
+		}
+	}
+	if !then.Equal(now) {
+		return []Difference{{field, then, now}}
+	}
+	return added
+}

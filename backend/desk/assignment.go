@@ -1,0 +1,54 @@
+package desk
+
+import (
+	"slices"
+
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+)
+
+// assignedState returns the first state after the initial one that requires an assignee, or "".
+func assignedState(machine *workflow.Machine) string {
+	for _, next := range machine.Next(machine.Initial()) {
+		if slices.Contains(machine.Required("", next.To), trait.FieldAssignee) {
+			return next.To
+		}
+	}
+	return ""
+}
+
+// assignmentTransition moves a new record to the assigned state when it gets an assignee and has all required fields. When the assignee
+// is removed, it moves the record back to the initial state.
+func (d *Decider) assignmentTransition(r record.Reader, e *record.Edit, state *record.State) []record.Mutation {
+	kind, known := d.desk.Kinds().Kind(state.Kind)
+	machine, hasWorkflow := d.desk.MachineOf(state)
+	if !known || !hasWorkflow || e.Action == ActionImport {
+		return nil
+	}
+	to := assignedState(machine)
+	before, err := r.Committed(state.ID)
+	if to == "" || err != nil {
+		return nil
+	}
+	if before == nil {
+		before = &record.State{}
+	}
+	status := workflowField(kind)
+	now, was := state.Shown(status).AsText(), before.Shown(status).AsText()
+	agent, former := state.Shown(trait.FieldAssignee), before.Shown(trait.FieldAssignee)
+	filled := func(field string) bool { return IsFilled(state, field) }
+	switch {
+	case was != "" && now != was: // the edit has a transition of its own
+		return nil
+	case now == machine.Initial() && len(agent) > 0 && !agent.Equal(former):
+		if len(machine.Missing(now, to, filled)) > 0 || d.checkTransitionRoles(r, machine, e, now, to) != nil {
+			return nil
+		}
+	case now == to && len(agent) == 0 && len(former) > 0:
+		to = machine.Initial()
+	default:
+		return nil
+	}
+	return []record.Mutation{{Op: record.OpTransition, Record: state.ID, Field: status, From: now, Value: record.Text(to), Seen: state.SeenIn(status)}}
+}

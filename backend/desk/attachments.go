@@ -1,0 +1,62 @@
+package desk
+
+import (
+	"context"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/limit"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/record"
+)
+
+// actionAttach is the action of an edit that attaches a file.
+const actionAttach = "attach"
+
+// MayAttach returns the error that Attach would return, before the file is uploaded. f.Blob need not be known yet.
+func (d *Desk) MayAttach(actor Actor, id record.ID, f attachment.File) error {
+	_, err := attachmentIntent(d, actor, id, f)
+	return err
+}
+
+// Attach adds a file to a record in one edit. This device must already hold the content. The caller chooses f.ID, so that a retry
+// attaches the file only once.
+func (d *Desk) Attach(ctx context.Context, actor Actor, id record.ID, f attachment.File) (*record.State, error) {
+	intent, err := attachmentIntent(d, actor, id, f)
+	if err != nil {
+		return nil, err
+	}
+	if intent == nil {
+		return d.store.View(id)
+	}
+	intent.Blobs = []record.Hash{f.Blob}
+	return d.Change(ctx, actor, *intent)
+}
+
+// attachmentIntent returns the validated intent to attach a file, or nil if it is already attached.
+func attachmentIntent(d *Desk, actor Actor, id record.ID, f attachment.File) (*Intent, error) {
+	const op = "desk.Attach"
+	state, err := d.Find(op, id)
+	if err != nil {
+		return nil, err
+	}
+	kind, known := d.Kinds().Kind(state.Kind)
+	if !known {
+		return nil, fault.New(fault.NewerFormat, op, "This record was made by a newer Holdfast. Update this device to change it.")
+	}
+	if _, takes := kind.Field(attachment.Field); !takes {
+		return nil, fault.Newf(fault.Invalid, op, "%s takes no files.", kind.Label)
+	}
+	if _, there := attachment.Find(state, f.ID); there {
+		return nil, nil
+	}
+	if err := f.Check(); err != nil {
+		return nil, err
+	}
+	if len(state.Fields[attachment.Field].Items) >= limit.AttachmentsMax {
+		return nil, fault.Newf(fault.Invalid, op, "There are %d files here already, which is the most. Open another ticket for more.", limit.AttachmentsMax)
+	}
+	intent := &Intent{Record: id, Action: actionAttach, Mutations: []record.Mutation{{
+		Op: record.OpAppend, Record: id, Field: attachment.Field, Item: f.ID, Value: f.Value(),
+	}}}
+	return intent, d.PermitLocally(op, record.Draft{Space: state.Space, Author: actor.Person, Action: actionAttach, Mutations: intent.Mutations})
+}

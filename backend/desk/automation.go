@@ -1,0 +1,302 @@
+package desk
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/google/uuid"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/service/automation"
+)
+
+// ActionAutomate is the action of the system edits that run an automation rule.
+const ActionAutomate = "automate"
+
+// triggerRules returns a pending run for each automation rule that an edit triggers. The rule's actions follow in a separate edit, so
+// that the history tells them apart. derived holds the edit's other consequences.
+func (d *Decider) triggerRules(r record.Reader, e *record.Edit, touched map[record.ID]*record.State, derived []record.Mutation) []record.Mutation {
+	rules := d.desk.Rulebook().Automation
+	if len(rules) == 0 || e.Action == ActionImport || e.Action == ActionFollow {
+		return nil
+	}
+	var notes []record.Mutation
+	seen := map[record.ID]bool{}
+	for i := range e.Mutations {
+		state := touched[e.Mutations[i].Record]
+		if state == nil || seen[state.ID] {
+			continue
+		}
+		seen[state.ID] = true
+		kind, known := d.desk.Kinds().Kind(state.Kind)
+		before, err := r.Committed(state.ID)
+		if !known || !kind.Has(trait.Staged) || err != nil {
+			continue
+		}
+		moment := momentOf(e, before, state, derived)
+		chain := ruleChain(e)
+		for j := range rules {
+			if rules[j].Fires(kind, moment, d.desk.RefersByID(r, rules[j].Do.File)) {
+				run := automation.RunOf(&rules[j], state.ID, e.ID.String(), chain)
+				notes = append(notes, run.Entry(state.ID))
+			}
+		}
+	}
+	return notes
+}
+
+// momentOf describes an edit for automation rules: which fields changed, their values including derived ones, and who replied.
+func momentOf(e *record.Edit, before, after *record.State, derived []record.Mutation) *automation.Moment {
+	follows := map[string]record.Value{}
+	for i := range derived {
+		if m := &derived[i]; m.Record == after.ID && (m.Op == record.OpSet || m.Op == record.OpTransition) {
+			follows[m.Field] = m.Value
+		}
+	}
+	now := func(field string) []record.Value {
+		if value, follow := follows[field]; follow {
+			return valueAsList(value)
+		}
+		return valuesIn(after, field)
+	}
+	m := &automation.Moment{Created: before == nil, Value: now}
+	fields := make([]string, 0, len(after.Fields))
+	for field := range after.Fields {
+		fields = append(fields, field)
+	}
+	for field := range follows {
+		fields = append(fields, field)
+	}
+	for _, field := range fields {
+		if before != nil && !slices.EqualFunc(valuesIn(before, field), now(field), record.Value.Equal) {
+			m.Changed = append(m.Changed, field)
+		}
+	}
+	caller := after.Shown(trait.FieldCaller).AsRef()
+	for i := range e.Mutations {
+		comment := &e.Mutations[i]
+		if comment.Record != after.ID || comment.Op != record.OpAppend || comment.Field != trait.FieldReplies || e.By(comment) == (record.ID{}) {
+			continue
+		}
+		if e.By(comment) == caller {
+			m.Answered = true
+		} else {
+			m.Replied = true
+		}
+	}
+	return m
+}
+
+// valuesIn returns the members of a set field, or the displayed value of any other field.
+func valuesIn(state *record.State, name string) []record.Value {
+	field := state.Fields[name]
+	if field.Rule != record.RuleSet {
+		return valueAsList(state.Shown(name))
+	}
+	values := make([]record.Value, len(field.Elements))
+	for i, element := range field.Elements {
+		values[i] = element.Value
+	}
+	return values
+}
+
+// valueAsList returns a list of one value, or nil if the value is empty.
+func valueAsList(value record.Value) []record.Value {
+	if len(value) == 0 {
+		return nil
+	}
+	return []record.Value{value}
+}
+
+// ruleChain returns the automation rules whose runs led to an edit, including its own. It returns nil for any other edit.
+func ruleChain(e *record.Edit) []string {
+	if e.Action != ActionAutomate {
+		return nil
+	}
+	for i := range e.Mutations {
+		if m := &e.Mutations[i]; m.Field == automation.Field && m.Op == record.OpAppend {
+			run := automation.ReadRun(m.Item, m.Value)
+			return append(run.Chain, run.Rule)
+		}
+	}
+	return nil
+}
+
+// TitleLookup returns a function that looks up the title of a record, or "" if the record cannot be read.
+func (d *Desk) TitleLookup(r record.Reader) func(record.ID) string {
+	return func(id record.ID) string {
+		state, err := r.Committed(id)
+		if err != nil || state == nil {
+			return ""
+		}
+		kind, known := d.Kinds().Kind(state.Kind)
+		if !known {
+			return ""
+		}
+		return state.Shown(kind.Title).AsText()
+	}
+}
+
+// AutomationEdit returns the system edit that performs the next pending rule run on a committed record, or records why it failed. It
+// returns nil if no run is pending. Further runs build on this one, so they follow once it is committed.
+func (d Automation) AutomationEdit(r record.Reader, state *record.State) *record.Draft {
+	pending := automation.Owed(state)
+	if len(pending) == 0 || state.Archived || sitemove.MovedTo(state) != "" {
+		return nil
+	}
+	run := pending[0]
+	rules := d.Rulebook().Automation
+	at := slices.IndexFunc(rules, func(rule automation.Rule) bool { return rule.Key == run.Rule })
+	failure := "The rule was taken out of the configuration before it was carried out."
+	var mutations []record.Mutation
+	if at >= 0 {
+		var err error
+		failure = ""
+		if mutations, err = d.ruleMutations(r, state, &rules[at], &run); err != nil {
+			mutations, failure = nil, fault.SentenceOf(err)
+		}
+	}
+	end := run.End(state.ID, failure)
+	draft := SystemDraft(state.Space, ActionAutomate, append(mutations, end.Entry(state.ID)))
+	return &draft
+}
+
+// ruleMutations returns the field updates, replies and notes of one rule run. It returns none if they would change nothing.
+func (d Automation) ruleMutations(r record.Reader, state *record.State, rule *automation.Rule, run *automation.Run) ([]record.Mutation, error) {
+	kind, known := d.Kinds().Kind(state.Kind)
+	if !known {
+		return nil, fault.New(fault.NewerFormat, "desk.automate", "This record was made by a newer Holdfast.")
+	}
+	requested, err := d.actionMutations(kind, rule.Label, &rule.Do, record.ID{})
+	if err != nil {
+		return nil, err
+	}
+	mutations, err := effectiveMutations(d.Desk, state, ActionAutomate, requested)
+	if err != nil {
+		return nil, err
+	}
+	for _, comment := range actionComments(kind, &rule.Do, d.placeholdersFrom(r, state)) {
+		comment.Item = uuid.NewSHA1(run.ID, []byte(comment.Field))
+		mutations = append(mutations, comment)
+	}
+	if len(mutations) == 0 {
+		return nil, nil
+	}
+	return d.PrepareMutations(state, record.ID{}, ActionAutomate, mutations)
+}
+
+// actionComments returns the reply and the note of an automation action, with their placeholders filled in.
+func actionComments(kind *record.Kind, do *automation.Action, placeholders func(placeholder string) string) []record.Mutation {
+	var comment []record.Mutation
+	for _, one := range []struct{ list, text string }{{trait.FieldReplies, do.Reply}, {trait.FieldNotes, do.Note}} {
+		if one.text == "" || !kind.Has(trait.Discussed) {
+			continue
+		}
+		text := automation.Fill(strings.TrimSpace(one.text), placeholders)
+		comment = append(comment, record.Mutation{
+			Op: record.OpAppend, Field: one.list, Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(text)}),
+		})
+	}
+	return comment
+}
+
+// actionMutations turns the fields, status and tags of an automation action into mutations. label is the reason recorded for a priority
+// override. me is the person whom the value "me" stands for, or zero.
+func (d Automation) actionMutations(kind *record.Kind, label string, do *automation.Action, me record.ID) ([]record.Mutation, error) {
+	var mutations []record.Mutation
+	var with []record.Pair
+	for _, field := range kind.Fields {
+		word, given := do.Fields[field.Name]
+		if !given {
+			continue
+		}
+		value := record.Ref(me)
+		if word != automation.Me || me == (record.ID{}) || field.Type != record.TypeRef {
+			var err error
+			if value, err = d.parseConfigValue(field, do.File, word); err != nil {
+				return nil, err
+			}
+		}
+		if do.Status != "" { // a state may require fields, so they are set together with the transition
+			with = append(with, record.Pair{Field: field.Name, Value: value})
+			continue
+		}
+		mutations = append(mutations, initialMutation(field, record.ID{}, value))
+		if field.Name == trait.FieldPriority && do.Fields[trait.FieldPriorityReason] == "" {
+			mutations = append(mutations, record.Mutation{Op: record.OpSet, Field: trait.FieldPriorityReason, Value: record.Text(label)})
+		}
+	}
+	if do.Status != "" {
+		mutations = append(mutations, record.Mutation{Op: record.OpTransition, Field: workflowField(kind), Value: record.Text(do.Status), With: with})
+	}
+	for _, tag := range do.Tags {
+		mutations = append(mutations, record.Mutation{Op: record.OpAdd, Field: trait.FieldTags, Value: record.Text(tag)})
+	}
+	return mutations, nil
+}
+
+// parseConfigValue parses a field value as configuration files write it. People, teams and other records are referred to by name.
+func (d Automation) parseConfigValue(field record.Definition, file, word string) (record.Value, error) {
+	const op = "desk.automate"
+	if word == automation.Nothing {
+		return nil, nil
+	}
+	switch field.Type {
+	case record.TypeRef:
+		found := d.Referenced(field.Target, file, word)
+		if len(found) != 1 {
+			return nil, fault.Newf(fault.Invalid, op, "%s: %q names %d records here, and has to name one.", field.Label, word, len(found))
+		}
+		return record.Ref(found[0]), nil
+	case record.TypeFlag:
+		return record.Flag(word == "yes"), nil
+	case record.TypeInteger, record.TypeMoney:
+		number, err := strconv.ParseInt(word, 10, 64)
+		if err != nil {
+			return nil, fault.Newf(fault.Invalid, op, "%s: %q is not a whole number.", field.Label, word)
+		}
+		return record.Integer(number), nil
+	case record.TypeText, record.TypeMarkdown, record.TypeChoice:
+		return record.Text(word), nil
+	default:
+		return nil, fault.Newf(fault.Invalid, op, "%s cannot be set by a rule.", field.Label)
+	}
+}
+
+// Placeholders returns a function that fills in the placeholders of a text from a record, tentative edits included.
+func (d Automation) Words(state *record.State) func(placeholder string) string {
+	return d.placeholdersFrom(d.Views(), state)
+}
+
+// placeholdersFrom is like Placeholders, but reads referenced records from r.
+func (d Automation) placeholdersFrom(r record.Reader, state *record.State) func(placeholder string) string {
+	return func(placeholder string) string {
+		switch placeholder {
+		case "caller":
+			return cmp.Or(d.TitleLookup(r)(state.Shown(trait.FieldCaller).AsRef()), state.Shown(trait.FieldCallerName).AsText())
+		case "service":
+			return d.TitleLookup(r)(state.Shown(trait.FieldService).AsRef())
+		case "number":
+			return state.Shown(trait.FieldNumber).AsText()
+		case "title":
+			return state.Shown(trait.FieldTitle).AsText()
+		}
+		return ""
+	}
+}
+
+// isRunFinished reports whether an edit would finish a rule run that is no longer pending.
+func isRunFinished(state *record.State, e *record.Edit) bool {
+	for i := range e.Mutations {
+		if m := &e.Mutations[i]; m.Field == automation.Field {
+			ends := automation.ReadRun(m.Item, m.Value).Done
+			return !slices.ContainsFunc(automation.Owed(state), func(run automation.Run) bool { return run.ID == ends })
+		}
+	}
+	return true
+}

@@ -1,0 +1,108 @@
+package desk
+
+import (
+	"slices"
+	"time"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/service/sla"
+)
+
+// Actions of the system edits that become due on a date.
+const (
+	ActionDateTransition = "on_day"  // a transition is taken because its date has come
+	ActionProlong        = "prolong" // a contract is renewed automatically because nobody has given notice
+)
+
+// HasDateRules reports whether records of a kind change automatically on some date.
+func (d Timers) GoesByDays(kind string) bool {
+	timer := d.RulesOf(kind).Timer
+	machine, hasWorkflow := d.Machine(kind)
+	return timer != nil && len(timer.States) == 0 || hasWorkflow && slices.ContainsFunc(machine.States(), func(s workflow.State) bool {
+		return slices.ContainsFunc(machine.Next(s.Key), isDateTransition)
+	})
+}
+
+func isDateTransition(step workflow.Transition) bool {
+	return step.TakenOn != "" || step.TakenAfter != ""
+}
+
+// DateTransitionEdit returns the system edit that takes a transition whose date has come. If none is due, next is when one will be if
+// the record does not change, or zero.
+func (d Timers) DateTransitionEdit(state *record.State, now time.Time) (draft record.Draft, due bool, next clock.Stamp) {
+	machine, hasWorkflow := d.Machine(state.Kind)
+	status := state.Fields[trait.FieldStatus]
+	if !hasWorkflow || state.Archived || len(status.Values) != 1 || !d.Kinds().Has(state.Kind, trait.Staged) {
+		return record.Draft{}, false, 0
+	}
+	from := status.Values[0].Value.AsText()
+	for _, step := range machine.Next(from) {
+		at := d.transitionDate(state, step)
+		if at.IsZero() || len(machine.Missing(from, step.To, func(field string) bool { return len(state.Shown(field)) > 0 })) > 0 {
+			continue
+		}
+		if at.After(now) {
+			next = earlierNonZero(next, clock.At(at))
+			continue
+		}
+		m := record.Mutation{Op: record.OpTransition, Record: state.ID, Field: trait.FieldStatus, From: from, Value: record.Text(step.To)}
+		state.Complete(&m)
+		return record.Draft{Space: state.Space, Action: ActionDateTransition, Mutations: []record.Mutation{m}}, true, 0
+	}
+	return record.Draft{}, false, next
+}
+
+// transitionDate returns the midnight, in the site's time zone, at which a transition is taken automatically, or the zero time.
+func (d Timers) transitionDate(state *record.State, step workflow.Transition) time.Time {
+	field, later := step.TakenOn, 0
+	if field == "" {
+		field, later = step.TakenAfter, 1
+	}
+	value := state.Shown(field)
+	if !isDateTransition(step) || len(value) == 0 {
+		return time.Time{}
+	}
+	zone := d.ZoneOf(state.Space)
+	return sla.DateMeant(value.AsInstant().Time(), zone).Add(later).Midnight(zone)
+}
+
+// StampOf converts a time to a stamp, and the zero time to zero.
+func StampOf(at time.Time) clock.Stamp {
+	if at.IsZero() {
+		return 0
+	}
+	return clock.At(at)
+}
+
+// isDateTransitionObsolete reports whether a proposed transition is no longer due, because it was taken or its date was changed.
+func (d *Decider) isDateTransitionObsolete(state *record.State, e *record.Edit, received clock.Stamp) bool {
+	pending, due, _ := d.desk.Timers().DateTransitionEdit(state, min(e.Time, received).Time())
+	return !due || !pending.Mutations[0].Value.Equal(e.Mutations[0].Value)
+}
+
+// ZoneOf returns the time zone in which the leader decides about a space: that of its site, or UTC if the site has none.
+func (d *Desk) ZoneOf(space record.Space) *time.Location {
+	zone, _ := d.SiteZone(space.Site())
+	return zone
+}
+
+// SiteZone returns the time zone of the site with that code. If the site has none, it returns UTC and false.
+func (d *Desk) SiteZone(code string) (zone *time.Location, set bool) {
+	if code == "" {
+		return time.UTC, false
+	}
+	for _, id := range d.Having(identity.Site, nil) {
+		site, err := d.store.View(id)
+		if err != nil || site == nil || site.Shown(identity.FieldCode).AsText() != code {
+			continue
+		}
+		if zone, err := sla.ZoneNamed(site.Shown(identity.FieldZone).AsText()); err == nil {
+			return zone, true
+		}
+	}
+	return time.UTC, false
+}

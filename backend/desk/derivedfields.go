@@ -1,0 +1,127 @@
+package desk
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"holdfast/backend/engine/record"
+)
+
+// ValuesAfter returns a record's field values as they will be once further fields are set.
+func ValuesAfter(state *record.State, with []record.Pair) func(field string) record.Value {
+	return func(field string) record.Value {
+		for i := len(with) - 1; i >= 0; i-- {
+			if with[i].Field == field {
+				return with[i].Value
+			}
+		}
+		return state.Shown(field)
+	}
+}
+
+// withDerivedFields adds the cleared, corrected and derived fields to an edit, so that people see them before it is committed.
+func (d derivation) withDerivedFields(state *record.State, mutations []record.Mutation) []record.Mutation {
+	mutations = d.Transitions().withClearedFields(state, mutations)
+	if rules := d.RulesOf(state.Kind); rules.Derived == nil && rules.DerivedDates == nil && d.Rulebook().Follows[state.Kind] == nil {
+		return mutations
+	}
+	mutations = append(slices.Clip(mutations), d.corrections(d.Views(), state, ValuesSetBy(mutations)[state.ID], true)...)
+	given := ValuesSetBy(mutations)[state.ID]
+	with := make([]record.Pair, 0, len(given))
+	for field, value := range given {
+		with = append(with, record.Pair{Field: field, Value: value})
+	}
+	return append(slices.Clip(mutations), d.derivedMutations(d.Views(), state, ValuesAfter(state, with))...)
+}
+
+// deriveFields returns the leader's corrections and derived fields for a record after an edit. given holds the values that the edit
+// sets.
+func (d *Decider) deriveFields(r record.Reader, state *record.State, given map[string]record.Value) []record.Mutation {
+	var derived []record.Mutation
+	var with []record.Pair
+	if before, err := r.Committed(state.ID); err == nil && before != nil {
+		derived = d.desk.derivation().corrections(r, before, given, false)
+	}
+	for _, m := range derived {
+		with = append(with, record.Pair{Field: m.Field, Value: m.Value})
+	}
+	return append(derived, d.desk.derivation().derivedMutations(r, state, ValuesAfter(state, with))...)
+}
+
+// DerivationInput is a record as the rules that compute derived fields see it.
+type Said struct {
+	Value    func(field string) record.Value
+	Elements func(field string) []record.Value
+	// Lookup returns a field of another record, or nil if that record is not on this device.
+	Of      func(id record.ID, field string) record.Value
+	Written time.Time // zero while the record is being created
+	Space   record.Space
+}
+
+// computeDerived returns the derived field values of a record, by the rules of its area and of the configuration.
+func (d derivation) computeDerived(kind string, input Said) map[string]record.Value {
+	values := map[string]record.Value{}
+	if rules := d.RulesOf(kind); rules.Derived != nil {
+		maps.Copy(values, rules.Derived(input.Value))
+	}
+	if rules := d.RulesOf(kind); rules.DerivedDates != nil {
+		maps.Copy(values, rules.DerivedDates(input.Value, d.ZoneOf(input.Space)))
+	}
+	if derive := d.Rulebook().Follows[kind]; derive != nil {
+		maps.Copy(values, derive(input))
+	}
+	return values
+}
+
+func derivationInput(r record.Reader, state *record.State, value func(field string) record.Value) Said {
+	return Said{Value: value, Elements: ElementsOf(state), Of: fieldLookup(r), Written: state.Created.When().Time(), Space: state.Space}
+}
+
+// DerivationInputOf returns a record's current values as the input for computing derived fields.
+func (d *Desk) SaidOn(state *record.State) Said {
+	return derivationInput(d.Views(), state, state.Shown)
+}
+
+// ElementsOf returns a function that lists the members of a record's set fields.
+func ElementsOf(state *record.State) func(field string) []record.Value {
+	return func(field string) []record.Value {
+		elements := state.Fields[field].Elements
+		values := make([]record.Value, len(elements))
+		for i := range elements {
+			values[i] = elements[i].Value
+		}
+		return values
+	}
+}
+
+// fieldLookup returns a function that reads one field of any record, or nil if the record cannot be read.
+func fieldLookup(r record.Reader) func(id record.ID, field string) record.Value {
+	return func(id record.ID, field string) record.Value {
+		state, err := r.Committed(id)
+		if err != nil || state == nil {
+			return nil
+		}
+		return state.Shown(field)
+	}
+}
+
+// derivedMutations returns a mutation for each derived field whose value differs from the record's.
+func (d derivation) derivedMutations(r record.Reader, state *record.State, value func(field string) record.Value) []record.Mutation {
+	values := d.computeDerived(state.Kind, derivationInput(r, state, value))
+	var derived []record.Mutation
+	for _, field := range slices.Sorted(maps.Keys(values)) {
+		if !state.Shown(field).Equal(values[field]) {
+			derived = append(derived, state.Setting(field, values[field]))
+		}
+	}
+	return derived
+}
+
+// corrections returns the further fields that the rules of a record's kind set because of the fields in an edit.
+func (d derivation) corrections(r record.Reader, before *record.State, given map[string]record.Value, tentative bool) []record.Mutation {
+	if correct := d.RulesOf(before.Kind).Corrections; correct != nil {
+		return correct(d.Desk, r, before, given, tentative)
+	}
+	return nil
+}

@@ -1,0 +1,255 @@
+package desk
+
+import (
+	"cmp"
+	"context"
+	"crypto/ed25519"
+	"encoding/hex"
+	"regexp"
+	"strings"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+)
+
+// ActionFound is the action of the edit that founds a cluster.
+const ActionFound = "found"
+
+// The initial roles: the first person of a cluster is an administrator, and all others are technicians.
+const (
+	RoleAdministrator = "administrator"
+	RoleTechnician    = "technician"
+)
+
+// newSiteCodePattern matches the code of a new site, which appears in ticket numbers.
+var newSiteCodePattern = regexp.MustCompile(`^[A-Z][A-Z0-9]{1,5}$`)
+
+// Founding describes the first site, person and device of a new cluster.
+type Founding struct {
+	SiteName   string
+	SiteCode   string    // two to six capital letters or digits, a letter first
+	SiteZone   string    // an IANA time zone
+	Person     record.ID // the founder; zero if a node without a person founds the cluster
+	PersonName string
+	DeviceName string
+	Address    string            // where other devices reach the founding one
+	Device     ed25519.PublicKey // of the founding device, which may also make system edits
+}
+
+// Check returns an error for the first invalid value.
+func (f *Founding) Check() error {
+	const op = "desk.Found"
+	switch {
+	case f.SiteName == "":
+		return fault.New(fault.Invalid, op, "The site needs a name, such as Lyon office.")
+	case !newSiteCodePattern.MatchString(f.SiteCode):
+		return fault.New(fault.Invalid, op, "The site code needs two to six capital letters or digits and begins with a letter, such as LYO.")
+	case f.Person != (record.ID{}) && f.PersonName == "":
+		return fault.New(fault.Invalid, op, "Holdfast needs your name, so that others see who did what.")
+	}
+	return nil
+}
+
+// Found saves the first edit of a new cluster, which creates its site, its first person, the device and the branch table, and returns
+// the edit's id.
+func (d Cluster) Found(ctx context.Context, f Founding) (record.EditID, error) {
+	if err := f.Check(); err != nil {
+		return record.EditID{}, err
+	}
+	site, err := d.NewID()
+	if err != nil {
+		return record.EditID{}, err
+	}
+	creations := []Creation{
+		{ID: RepositoryID, Kind: Repository, Fields: map[string]record.Value{"title": record.Text("Configuration")}},
+		{ID: site, Kind: identity.Site, Fields: map[string]record.Value{
+			identity.FieldTitle: record.Text(f.SiteName), identity.FieldCode: record.Text(f.SiteCode), identity.FieldZone: record.Text(f.SiteZone),
+		}},
+		DeviceCreation(DeviceFacts{
+			Key: f.Device, Name: f.DeviceName, Role: identity.RoleNode, Site: f.SiteCode, Person: f.Person, Address: f.Address,
+		}),
+	}
+	if f.Person != (record.ID{}) {
+		creations = append(creations, PersonCreation(f.Person, f.PersonName, f.SiteCode, RoleAdministrator))
+	}
+	return d.appendCreations(ctx, ActionFound, creations)
+}
+
+// appendCreations saves one system edit that performs all creations.
+func (d Cluster) appendCreations(ctx context.Context, action string, creations []Creation) (record.EditID, error) {
+	draft := record.Draft{Space: record.Organisation, Action: action}
+	for _, creation := range creations {
+		part, _, err := d.DraftOf(Actor{}, creation)
+		if err != nil {
+			return record.EditID{}, err
+		}
+		draft.Mutations = append(draft.Mutations, part.Mutations...)
+	}
+	ids, err := d.store.Append(ctx, draft)
+	if err != nil {
+		return record.EditID{}, err
+	}
+	return ids[0], nil
+}
+
+// PersonCreation returns the creation of an active person with one role.
+func PersonCreation(id record.ID, name, site, role string) Creation {
+	return Creation{
+		ID: id, Kind: identity.Person,
+		Fields: map[string]record.Value{
+			identity.FieldTitle: record.Text(name), identity.FieldSite: record.Text(site), identity.FieldActive: record.Flag(true),
+		},
+		Elements: map[string][]record.Value{identity.FieldRoles: {record.Text(role)}},
+	}
+}
+
+// DeviceInfo is what the cluster knows about a device.
+type DeviceFacts struct {
+	Key     ed25519.PublicKey
+	Name    string
+	Role    string // identity.RoleDesktop or identity.RoleNode
+	Site    string
+	Person  record.ID // zero if the device belongs to nobody
+	Address string
+	Invite  record.ID // the record of the invite that it joined with, or zero
+}
+
+// DeviceCreation returns the creation of a device's record.
+func DeviceCreation(f DeviceFacts) Creation {
+	return Creation{
+		ID: identity.DeviceRecord(record.DeviceOf(f.Key)), Kind: identity.Device,
+		Fields: map[string]record.Value{
+			identity.FieldTitle: record.Text(f.Name), identity.FieldRole: record.Text(f.Role), identity.FieldSite: record.Text(f.Site),
+			identity.FieldPerson: record.Ref(f.Person), identity.FieldKey: record.Text(hex.EncodeToString(f.Key)),
+			identity.FieldAddress: record.Text(f.Address),
+		},
+	}
+}
+
+// ActionAdmit is the action of an edit that enrols a new device.
+const ActionAdmit = "admit"
+
+// Admit enrols a device, and creates its person if they are new; with first, as the administrator. A known person without a role, such
+// as an imported one, becomes a technician. The same edit uses up the invite, and has no effect if another device has used it by the
+// time it is decided. Admit returns the edit's id; the device may work once that is committed and the invite's record names it. It
+// fails with fault.Conflict if the invite has admitted another device.
+func (d Cluster) Admit(ctx context.Context, f DeviceFacts, personName string, first bool) (record.EditID, error) {
+	var creations []Creation
+	person, err := d.store.View(f.Person)
+	if err != nil {
+		return record.EditID{}, err
+	}
+	if f.Person != (record.ID{}) && person == nil {
+		role := RoleTechnician
+		if first {
+			role = RoleAdministrator
+		}
+		creations = append(creations, PersonCreation(f.Person, cmp.Or(personName, f.Name), f.Site, role))
+	}
+	device, err := d.store.View(identity.DeviceRecord(record.DeviceOf(f.Key)))
+	if err != nil {
+		return record.EditID{}, err
+	}
+	if device == nil {
+		creations = append(creations, DeviceCreation(f))
+	}
+	if f.Invite != (record.ID{}) {
+		used, err := d.store.View(f.Invite)
+		if err != nil {
+			return record.EditID{}, err
+		}
+		switch {
+		case used == nil:
+			creations = append(creations, inviteCreation(f))
+		case used.Shown(identity.FieldDevice).AsText() != record.DeviceOf(f.Key).String():
+			return record.EditID{}, fault.New(
+				fault.Conflict,
+				"desk.Admit",
+				"This invite was used by another device. Each invite admits one device; ask for a new one.",
+			)
+		}
+	}
+	var admission record.EditID
+	if len(creations) > 0 {
+		if admission, err = d.appendCreations(ctx, ActionAdmit, creations); err != nil {
+			return record.EditID{}, err
+		}
+	}
+	return admission, d.grantDefaultRole(ctx, person)
+}
+
+// grantDefaultRole makes an active person without any role a technician.
+func (d Cluster) grantDefaultRole(ctx context.Context, person *record.State) error {
+	if person == nil || person.Kind != identity.Person || !identity.Works(person) || len(person.Fields[identity.FieldRoles].Elements) > 0 {
+		return nil
+	}
+	_, err := d.appendOne(ctx, record.Draft{Space: person.Space, Action: ActionAdmit, Mutations: []record.Mutation{
+		{Op: record.OpAdd, Record: person.ID, Field: identity.FieldRoles, Value: record.Text(RoleTechnician)},
+	}})
+	return err
+}
+
+func inviteCreation(f DeviceFacts) Creation {
+	return Creation{ID: f.Invite, Kind: identity.Invite, Fields: map[string]record.Value{
+		identity.FieldTitle: record.Text(f.Name), identity.FieldDevice: record.Text(record.DeviceOf(f.Key).String()),
+	}}
+}
+
+// Revocation says why and how a device is revoked.
+type Revocation struct {
+	Why  string // shown to people; required
+	As   string // identity.Left or identity.Compromised
+	Wipe bool   // erase its data at the next contact
+}
+
+// Revoke revokes a device's access to the cluster. It takes effect when the edit is committed.
+func (d Cluster) Revoke(ctx context.Context, actor Actor, device record.DeviceID, r Revocation) error {
+	const op = "desk.Revoke"
+	switch {
+	case strings.TrimSpace(r.Why) == "":
+		return fault.New(fault.Invalid, op, "Say why the device is shut out, so that others understand it later.")
+	case r.As != identity.Left && r.As != identity.Compromised:
+		return fault.Newf(fault.Invalid, op, "A device is shut out as “%s” or “%s”, not as %q.", identity.Left, identity.Compromised, r.As)
+	}
+	return d.setRevocation(ctx, actor, device, "revoke", r)
+}
+
+// Readmit undoes the revocation of a desktop, for example when a lost one is found. Once that is committed, the edits that wait on the
+// device are decided as usual.
+func (d Cluster) LetIn(ctx context.Context, actor Actor, device record.DeviceID) error {
+	const op = "desk.LetIn"
+	state, err := d.Find(op, identity.DeviceRecord(device))
+	switch {
+	case err != nil:
+		return err
+	case len(state.Shown(identity.FieldRevoked)) == 0:
+		return fault.New(fault.Conflict, op, "This device is not shut out. Nothing was changed.")
+	case state.Shown(identity.FieldRole).AsText() == identity.RoleNode:
+		return fault.New(
+			fault.Conflict,
+			op,
+			"A node that was shut out does not come back with what it holds: the others went on without it. Run holdfast rejoin there, with an invite for a node.",
+		)
+	}
+	return d.setRevocation(ctx, actor, device, "let_in", Revocation{})
+}
+
+// setRevocation stores a revocation on a device's record. The zero Revocation clears it.
+func (d Cluster) setRevocation(ctx context.Context, actor Actor, device record.DeviceID, action string, r Revocation) error {
+	id := identity.DeviceRecord(device)
+	state, err := d.Find("desk."+action, id)
+	if err != nil {
+		return err
+	}
+	set := func(field string, value record.Value) record.Mutation {
+		held := state.Fields[field]
+		return record.Mutation{Op: record.OpSet, Field: field, Value: value, Seen: held.Seen()}
+	}
+	_, err = d.Change(ctx, actor, Intent{Record: id, Action: action, Mutations: []record.Mutation{
+		set(identity.FieldRevoked, record.Text(strings.TrimSpace(r.Why))),
+		set(identity.FieldShutOut, record.Text(r.As)),
+		set(identity.FieldWipe, record.Flag(r.Wipe)),
+	}})
+	return err
+}

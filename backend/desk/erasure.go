@@ -1,0 +1,114 @@
+package desk
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/clusterrecovery"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+)
+
+// maxReasonBytes limits the reason for an erasure.
+const maxReasonBytes = 1000
+
+// ErasureRequest names content to erase permanently.
+type Removal struct {
+	Field string
+	Item  record.ID // one entry of a list; zero means everything that the field ever held
+	Why   string    // stays in the history, so it must not repeat the erased content
+	// KeepInUse spares what is still in use: a field's current value, or an entry's file for the other records that have it.
+	Sparing bool
+}
+
+// Erase permanently erases everything that a field ever held, or one list entry with its file. Once the edit is committed, every device
+// that receives it drops the content from records, history, log and disk. Earlier bundles, backups, exports and copies are not
+// affected. It fails with fault.Forbidden, fault.Invalid, or fault.Conflict if the content is not committed yet.
+func (d *Desk) Redact(ctx context.Context, actor Actor, id record.ID, r Removal) (*record.State, error) {
+	const op = "desk.Redact"
+	state, err := d.Find(op, id)
+	if err != nil {
+		return nil, err
+	}
+	r.Why = strings.TrimSpace(r.Why)
+	if r.Why == "" || len(r.Why) > maxReasonBytes {
+		return nil, fault.New(fault.Invalid, op, "Say in a sentence why it is removed, without repeating it: the reason stays.")
+	}
+	m := record.Mutation{Op: record.OpRedact, Record: id, Field: r.Field, Item: r.Item, Value: record.Text(r.Why)}
+	if r.Sparing {
+		m.Op = record.OpRedactSparing
+	}
+	if err := d.validator().checkErasable(op, state, &m); err != nil {
+		return nil, err
+	}
+	if r.Item != (record.ID{}) { // the history shows the reason in place of the entry
+		m.Value = record.Named(map[string]record.Value{record.EntryText: m.Value})
+	}
+	draft := record.Draft{Space: state.Space, Author: actor.Person, Action: record.ActionRedact, Mutations: []record.Mutation{m}}
+	if err := d.PermitLocally(op, draft); err != nil {
+		return nil, err
+	}
+	if _, err := d.store.Append(ctx, draft); err != nil {
+		return nil, err
+	}
+	return d.store.View(id)
+}
+
+// validateErasure refuses to erase a field that IsErasable rejects.
+func (d validator) validateErasure(r record.Reader, m *record.Mutation) (*record.Reason, error) {
+	state, err := r.Committed(m.Record)
+	if err != nil || state == nil {
+		return nil, err
+	}
+	if kind, known := d.Kinds().Kind(state.Kind); known {
+		if field, known := kind.Field(m.Field); known && Removable(state.Kind, &field) {
+			return nil, nil
+		}
+	}
+	return &record.Reason{Code: record.ReasonNothing, Sentence: nothingToEraseMessage}, nil
+}
+
+// IsErasable reports whether a field holds text written by people, and nothing that the program or the cluster depends on.
+func Removable(kind string, field *record.Definition) bool {
+	isStructural := slices.Contains([]string{Repository, clusterrecovery.Cluster, identity.Device, identity.Invite}, kind)
+	isText := slices.Contains([]record.Type{record.TypeText, record.TypeMarkdown, record.TypeEntry}, field.Type)
+	if isStructural || !isText {
+		return false
+	}
+	switch field.Rule {
+	case record.RuleRegister, record.RuleText, record.RuleList:
+		return true
+	case record.RuleUnique:
+		return kind != identity.Site
+	case record.RuleSet:
+		return field.Name == trait.FieldTags || strings.HasPrefix(field.Name, record.OwnPrefix)
+	}
+	return false
+}
+
+const nothingToEraseMessage = "There is nothing there that can be removed for good. Texts and entries of lists can, with their files; states, numbers, choices and what holds the site together cannot."
+
+// checkErasable returns at once the error for an erasure that the leader would park. Only committed content can be erased.
+func (d validator) checkErasable(op string, state *record.State, m *record.Mutation) error {
+	committed, err := d.store.Committed(state.ID)
+	if err != nil {
+		return err
+	}
+	if committed == nil {
+		return fault.New(fault.Conflict, op, "This record is not agreed yet. Remove it once it is.")
+	}
+	hasContent := func(s *record.State) bool {
+		f := s.Fields[m.Field]
+		return f.Redactable(m)
+	}
+	switch {
+	case hasContent(committed):
+		return nil
+	case hasContent(state):
+		return fault.New(fault.Conflict, op, "This is not agreed yet. Remove it once it is.")
+	}
+	return fault.New(fault.Invalid, op, nothingToEraseMessage)
+}

@@ -1,0 +1,111 @@
+package desk
+
+import (
+	"slices"
+	"time"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+)
+
+// ActionResume is the action of the system edits that resume a record whose hold has expired.
+const ActionResume = "auto_resume"
+
+// Resume returns the system edit that resumes a committed record whose hold has expired. The leader proposes it, as with AutoClose.
+func (d Timers) Resume(state *record.State, now time.Time) (draft record.Draft, due bool) {
+	at, resumes := d.ResumesAt(state)
+	if !resumes || at > clock.At(now) {
+		return record.Draft{}, false
+	}
+	return record.Draft{Space: state.Space, Action: ActionResume, Mutations: []record.Mutation{d.Transitions().ResumeTransition(state)}}, true
+}
+
+// ResumesAt returns when a record on hold resumes automatically. It reports false if a person has to resume it.
+func (d Timers) ResumesAt(state *record.State) (at clock.Stamp, resumes bool) {
+	until := state.Shown(trait.FieldHeldUntil)
+	if len(until) == 0 || state.Archived || sitemove.MovedTo(state) != "" || len(state.Fields[trait.FieldStatus].Values) != 1 ||
+		d.PhaseOf(state) != string(workflow.Paused) {
+		return 0, false
+	}
+	return until.AsInstant(), d.Transitions().ResumeTransition(state).Op != ""
+}
+
+// ResumeTransition returns the transition from a record's state to an open one that needs no role, or the zero mutation if there is
+// none.
+func (d Transitions) ResumeTransition(state *record.State) record.Mutation {
+	machine, ok := d.MachineOf(state)
+	if !ok {
+		return record.Mutation{}
+	}
+	from := state.Shown(trait.FieldStatus).AsText()
+	for _, step := range machine.Next(from) {
+		if machine.Phase(step.To) == workflow.Open && len(step.Roles) == 0 {
+			m := record.Mutation{Op: record.OpTransition, Record: state.ID, Field: trait.FieldStatus, From: from, Value: record.Text(step.To)}
+			state.Complete(&m)
+			return m
+		}
+	}
+	return record.Mutation{}
+}
+
+// withResumeOnReply adds the transition that resumes a ticket on hold to an edit in which its requester replies.
+func (d Transitions) withResumeOnReply(state *record.State, author record.ID, mutations []record.Mutation) []record.Mutation {
+	if len(state.Shown(trait.FieldHoldReason)) == 0 || d.PhaseOf(state) != string(workflow.Paused) {
+		return mutations
+	}
+	requester := state.Shown(trait.FieldCaller).AsRef()
+	answers := false
+	for i := range mutations {
+		m := &mutations[i]
+		if m.Op == record.OpTransition {
+			return mutations
+		}
+		writer := author
+		if m.By != (record.ID{}) {
+			writer = m.By
+		}
+		answers = answers || m.Op == record.OpAppend && m.Field == trait.FieldReplies && writer == requester && writer != (record.ID{})
+	}
+	if step := d.ResumeTransition(state); answers && step.Op != "" {
+		return append(slices.Clip(mutations), step)
+	}
+	return mutations
+}
+
+// TimedEdit returns the system edit that is due on a record because time has passed. If none is due, next is when one will be if the
+// record does not change, or zero.
+func (d Timers) Timed(r record.Reader, state *record.State, now time.Time) (draft record.Draft, due bool, next clock.Stamp) {
+	if draft, due = d.AutoClose(state, now); due {
+		return draft, true, 0
+	}
+	if draft, due = d.Resume(state, now); due {
+		return draft, true, 0
+	}
+	var timerNext clock.Stamp
+	if timer := d.RulesOf(state.Kind).Timer; timer != nil {
+		draft, due, timerNext = timer.Due(d.Desk, r, state, now)
+	}
+	if !due {
+		var next clock.Stamp
+		draft, due, next = d.DateTransitionEdit(state, now)
+		timerNext = earlierNonZero(timerNext, next)
+	}
+	if due {
+		return draft, true, 0
+	}
+	noted, next := d.Automation().InactivityEdit(r, state, now)
+	if noted != nil {
+		return *noted, true, 0
+	}
+	next = earlierNonZero(next, timerNext)
+	if at, closes := d.ClosesAt(state); closes {
+		next = earlierNonZero(next, at)
+	}
+	if at, resumes := d.ResumesAt(state); resumes {
+		next = earlierNonZero(next, at)
+	}
+	return record.Draft{}, false, next
+}

@@ -1,0 +1,68 @@
+package desk
+
+import (
+	"github.com/google/uuid"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+)
+
+// timedDecider is a Decider that knows when the leader received the edit.
+type timedDecider struct {
+	*Decider
+	at clock.Stamp
+}
+
+// Consequences adds the AfterEdit effects to Decider.Consequences. For an import it also catches up with the time that has passed: it
+// records SLA breaches and closes tickets that were resolved long ago. An import may bring thousands, and none should need an edit of
+// its own for that.
+func (d timedDecider) Consequences(r record.Reader, e *record.Edit, touched map[record.ID]*record.State) []record.Mutation {
+	effect := EffectContext{Reader: r, Edit: e, Received: d.at, Touched: touched}
+	derived := d.desk.applyEffects(AfterEdit, effect, d.Decider.Consequences(r, e, touched))
+	if e.Action != ActionImport {
+		return derived
+	}
+	derived = append(derived, d.reapproveImported(r, e, touched)...)
+	now := min(e.Time, d.at)
+	for i := range e.Mutations {
+		state := touched[e.Mutations[i].Record]
+		if e.Mutations[i].Op != record.OpCreate || state == nil {
+			continue
+		}
+		if d.desk.PhaseOf(state) == string(workflow.Open) {
+			effect.State = state
+			derived = d.desk.applyEffects(AfterImport, effect, derived)
+			continue
+		}
+		derived = append(derived, d.desk.Timers().closeImported(state, now)...)
+	}
+	return derived
+}
+
+// closeImported closes an imported ticket whose automatic closing is overdue, backdated to when it was due.
+func (d Timers) closeImported(state *record.State, now clock.Stamp) []record.Mutation {
+	closing, due := d.AutoClose(state, now.Time())
+	if !due {
+		return nil
+	}
+	over, _ := d.ClosesAt(state)
+	step := closing.Mutations[0]
+	step.On = over
+	settled := []record.Mutation{step}
+	if len(state.Fields[trait.FieldPhases].Items) == 0 { // its SLA clocks stopped when it was resolved
+		settled = append(settled, phaseEntry(state, workflow.Resolved, state.Fields[trait.FieldStatus].Values[0].When()))
+	}
+	return append(settled, phaseEntry(state, workflow.Closed, over), record.Mutation{
+		Op: record.OpSet, Record: state.ID, Field: trait.FieldClosedAt, Value: record.Instant(over), Seen: state.SeenIn(trait.FieldClosedAt), On: over,
+	})
+}
+
+// phaseEntry returns the mutation that records when a ticket entered a phase.
+func phaseEntry(state *record.State, phase workflow.Phase, at clock.Stamp) record.Mutation {
+	return record.Mutation{
+		Op: record.OpAppend, Record: state.ID, Field: trait.FieldPhases, Item: uuid.NewSHA1(state.ID, []byte(phase)), On: at,
+		Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(string(phase))}),
+	}
+}

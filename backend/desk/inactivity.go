@@ -1,0 +1,96 @@
+package desk
+
+import (
+	"slices"
+	"time"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/service/automation"
+	"holdfast/backend/service/sla"
+)
+
+// ActionInactivity is the action of the system edits that trigger automation rules because nobody has edited a record for long enough.
+const ActionInactivity = "quiet"
+
+// HasInactivityRules reports whether any automation rule is triggered by inactivity.
+func (r *Rulebook) WaitsForQuiet() bool {
+	return slices.ContainsFunc(r.Automation, func(rule automation.Rule) bool { return slices.Contains(rule.On, automation.Quiet) })
+}
+
+// InactivityEdit returns the system edit that triggers the rules whose period of inactivity has passed on a record, or nil. Each is
+// triggered once until a person edits the record again. next is when the next rule is due, or zero.
+func (d Automation) InactivityEdit(r record.Reader, state *record.State, now time.Time) (draft *record.Draft, next clock.Stamp) {
+	kind, defined := d.Kinds().Kind(state.Kind)
+	if !defined || !kind.Has(trait.Staged) || state.Archived || sitemove.MovedTo(state) != "" || d.PhaseOf(state) == string(workflow.Closed) {
+		return nil, 0
+	}
+	moment := &automation.Moment{Quiet: true, Value: func(field string) []record.Value { return valuesIn(state, field) }}
+	touched := lastEditByPerson(state)
+	rules := d.Rulebook().Automation
+	var notes []record.Mutation
+	for i := range rules {
+		rule := &rules[i]
+		if !rule.Fires(kind, moment, d.RefersByID(r, rule.Do.File)) || !slices.Contains(rule.On, automation.Quiet) {
+			continue
+		}
+		run := automation.RunOf(rule, state.ID, "quiet "+touched.Edit.String(), nil)
+		entry := run.Entry(state.ID)
+		if HasAllEntries(state, []record.Mutation{entry}) {
+			continue
+		}
+		deadline, err := sla.Due(rule.Calendar, touched.When().Time(), rule.After, nil)
+		if err != nil {
+			continue // more than a hundred years away
+		}
+		if at := clock.At(deadline.Due); at > clock.At(now) {
+			next = earlierNonZero(next, at)
+			continue
+		}
+		notes = append(notes, entry)
+	}
+	if len(notes) == 0 {
+		return nil, next
+	}
+	made := SystemDraft(state.Space, ActionInactivity, notes)
+	return &made, next
+}
+
+// earlierNonZero returns the earlier of two instants, ignoring one that is zero.
+func earlierNonZero(a, b clock.Stamp) clock.Stamp {
+	if a == 0 || b != 0 && b < a {
+		return b
+	}
+	return a
+}
+
+// lastEditByPerson returns the origin of the latest edit that a person made on a record, or else that of its creation.
+func lastEditByPerson(state *record.State) record.Origin {
+	last := state.Created
+	consider := func(o record.Origin) {
+		if o.Author != (record.ID{}) && o.When() > last.When() {
+			last = o
+		}
+	}
+	consider(state.Changed)
+	for name := range state.Fields {
+		field := state.Fields[name]
+		for i := range field.Values {
+			consider(field.Values[i].Origin)
+		}
+		for i := range field.Items {
+			consider(field.Items[i].Origin)
+		}
+	}
+	return last
+}
+
+// isInactivityEditObsolete reports whether the rules of a proposed edit were already triggered, or a person has edited the record
+// since.
+func (d *Decider) isInactivityEditObsolete(r record.Reader, state *record.State, e *record.Edit, received clock.Stamp) bool {
+	pending, _ := d.desk.Automation().InactivityEdit(r, state, min(e.Time, received).Time())
+	return pending == nil || !slices.EqualFunc(pending.Mutations, e.Mutations, func(a, b record.Mutation) bool { return a.Item == b.Item })
+}

@@ -1,0 +1,217 @@
+package desk
+
+import (
+	"cmp"
+	"slices"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/core/limit"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/entryfile"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+)
+
+// EndsBeforeItBegins is the message for a period whose end lies before its start.
+const EndsBeforeItBegins = "The end lies before the start. Correct one of the two."
+
+// completeCreation validates a creation and fills in what it leaves open: the id, defaults, derived fields and the initial state.
+func (d validator) completeCreation(actor Actor, kind *record.Kind, c *Creation) error {
+	if c.ID == (record.ID{}) {
+		id, err := d.NewID()
+		if err != nil {
+			return fault.Wrap(err, fault.Internal, "desk.Create", "This computer could not make a new id. Restart Holdfast and try again; your text is kept.")
+		}
+		c.ID = id
+	}
+	fields := make(map[string]record.Value, len(c.Fields)+1)
+	for name, value := range c.Fields {
+		if len(value) > 0 {
+			fields[name] = value
+		}
+	}
+	c.Fields = fields
+	if actor.Person == (record.ID{}) && c.Action != ActionImport && d.IsInactive(fields[trait.FieldAssignee].AsRef()) {
+		delete(fields, trait.FieldAssignee) // it then shows among the unassigned records, where somebody sees it
+	}
+	if prepare := d.RulesOf(kind.Name).PrepareCreation; prepare != nil {
+		prepare(d.Desk, c)
+	}
+	if c.Action != ActionImport && actor.Person != (record.ID{}) {
+		if end := fields[trait.FieldEnd]; len(end) > 0 && end.AsInstant() < fields[trait.FieldStart].AsInstant() {
+			return fault.New(fault.Invalid, "desk.Create", EndsBeforeItBegins)
+		}
+		if d.RulesOf(kind.Name).Approval.OwnerRequests && len(fields[trait.FieldOwner]) == 0 {
+			fields[trait.FieldOwner] = record.Ref(actor.Person)
+		}
+	}
+	if missing := d.missingOnCreation(kind, fields); len(missing) > 0 && actor.Person != (record.ID{}) {
+		return fault.New(workflow.FieldMissing, "desk.Create", missingFieldsMessage(kind, missing))
+	}
+	if kind.Has(trait.Prioritised) {
+		if c.Action != ActionImport { // imported values are kept as they are
+			d.derivation().setPriorityDefaults(fields)
+		}
+		if err := d.derivation().setInitialPriority(fields); err != nil {
+			return err
+		}
+	}
+	for field, value := range d.derivation().computeDerived(kind.Name, Said{
+		Value: func(field string) record.Value { return fields[field] }, Elements: func(field string) []record.Value { return c.Elements[field] },
+		Of: fieldLookup(d.Views()), Space: record.SiteSpace(cmp.Or(c.Site, actor.Site)),
+	}) {
+		if len(value) > 0 || len(fields[field]) > 0 {
+			fields[field] = value
+		}
+	}
+	for _, field := range kind.Fields {
+		if field.Rule == record.RuleState && len(fields[field.Name]) == 0 {
+			if machine, ok := d.Machine(kind.Name); ok {
+				fields[field.Name] = record.Text(machine.Initial())
+			}
+		}
+	}
+	return nil
+}
+
+// creationMutations turns a creation into mutations, in the order of the kind's fields, so that equal intents produce equal edits.
+func (d validator) creationMutations(kind *record.Kind, c Creation) ([]record.Mutation, error) {
+	mutations := []record.Mutation{{Op: record.OpCreate, Record: c.ID, Kind: kind.Name}}
+	handled := 0
+	for _, field := range kind.Fields {
+		value, given := c.Fields[field.Name]
+		if given {
+			handled++
+			if err := d.checkValue(field, value); err != nil {
+				return nil, err
+			}
+			mutations = append(mutations, initialMutation(field, c.ID, value))
+		}
+		for _, element := range c.Elements[field.Name] {
+			if err := d.checkValue(field, element); err != nil {
+				return nil, err
+			}
+			mutations = append(mutations, record.Mutation{Op: record.OpAdd, Record: c.ID, Field: field.Name, Value: element})
+		}
+		for _, item := range c.Items[field.Name] {
+			id, err := d.NewID()
+			if err != nil {
+				return nil, err
+			}
+			mutations = append(mutations, record.Mutation{Op: record.OpAppend, Record: c.ID, Field: field.Name, Item: id, Value: item})
+		}
+	}
+	if handled != len(c.Fields) {
+		return nil, unknownFieldError(kind, c.Fields)
+	}
+	return mutations, nil
+}
+
+// initialMutation returns the mutation that sets a field, with the operation that its merge rule requires.
+func initialMutation(field record.Definition, id record.ID, value record.Value) record.Mutation {
+	m := record.Mutation{Op: record.OpSet, Record: id, Field: field.Name, Value: value}
+	switch field.Rule {
+	case record.RuleText:
+		m.Op = record.OpText
+	case record.RuleState:
+		m.Op = record.OpTransition
+	case record.RuleCounter:
+		m.Op, m.Delta, m.Value = record.OpCount, value.AsInteger(), nil
+	}
+	return m
+}
+
+func unknownFieldError(kind *record.Kind, fields map[string]record.Value) error {
+	var unknown []string
+	for name := range fields {
+		if _, ok := kind.Field(name); !ok {
+			unknown = append(unknown, name)
+		}
+	}
+	slices.Sort(unknown)
+	return fault.Newf(fault.Invalid, "desk.Create", "%s has no field called %q.", kind.Label, unknown)
+}
+
+// allowedOps lists the operations that people may apply to a field, by its merge rule.
+var allowedOps = map[record.Rule][]record.Op{
+	record.RuleRegister: {record.OpSet},
+	record.RuleUnique:   {record.OpSet},
+	record.RuleText:     {record.OpText},
+	record.RuleSet:      {record.OpAdd, record.OpRemove},
+	record.RuleList:     {record.OpAppend},
+	record.RuleCounter:  {record.OpCount},
+	record.RuleState:    {record.OpTransition},
+}
+
+// checkMutations refuses an edit that could never apply: unknown fields, the wrong operation, or values of the wrong type.
+func (d validator) checkMutations(state *record.State, mutations []record.Mutation) error {
+	const op = "desk.Change"
+	if len(mutations) == 0 || len(mutations) > limit.MutationsMax {
+		return fault.Newf(fault.Invalid, op, "A change needs between 1 and %d steps.", limit.MutationsMax)
+	}
+	kind, known := d.Kinds().Kind(state.Kind)
+	if !known {
+		return fault.New(fault.NewerFormat, op, "This record was made by a newer Holdfast. Update this device to change it.")
+	}
+	for i := range mutations {
+		if err := d.checkMutation(kind, &mutations[i]); err != nil {
+			return err
+		}
+		if err := entryfile.Validate(state, &mutations[i]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (d validator) checkMutation(kind *record.Kind, m *record.Mutation) error {
+	const op = "desk.Change"
+	if m.Op == record.OpArchive || m.Op == record.OpRestore || m.Op == record.OpSettle {
+		return nil
+	}
+	field, ok := kind.Field(m.Field)
+	if !ok {
+		return fault.Newf(fault.Invalid, op, "%s has no field called %q.", kind.Label, m.Field)
+	}
+	claim := m.Op == record.OpClaim && field.Claimable
+	if !claim && !slices.Contains(allowedOps[field.Rule], m.Op) {
+		return fault.Newf(fault.Invalid, op, "%s cannot be changed by %q.", field.Label, m.Op)
+	}
+	if field.Required && m.Op == record.OpSet && len(m.Value) == 0 {
+		return fault.Newf(fault.Invalid, op, "%s cannot be empty.", field.Label)
+	}
+	if m.Op == record.OpAppend && m.Item == (record.ID{}) {
+		id, err := d.NewID()
+		if err != nil {
+			return err
+		}
+		m.Item = id
+	}
+	if field.Name == attachment.Field {
+		if _, ok := attachment.Read(m.Value); !ok {
+			return fault.New(fault.Invalid, op, "Files are attached with their content. Use the attachments of the record.")
+		}
+	}
+	return d.checkValue(field, m.Value)
+}
+
+// checkValue refuses a value of the wrong type. It does not check that a referenced record exists, because it may not be synced yet.
+func (d validator) checkValue(field record.Definition, value record.Value) error {
+	if len(value) == 0 {
+		return nil
+	}
+	fits := true
+	switch field.Type {
+	case record.TypeText, record.TypeMarkdown, record.TypeChoice:
+		fits = value.AsText() != ""
+	case record.TypeRef:
+		fits = value.AsRef() != (record.ID{})
+	case record.TypeEntry:
+		fits = value.AsNamed() != nil
+	}
+	if !fits {
+		return fault.Newf(fault.Invalid, "desk.check", "%s does not take this value.", field.Label)
+	}
+	return nil
+}

@@ -1,0 +1,173 @@
+package desk
+
+import (
+	"context"
+	"slices"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+)
+
+// Linked is a link as seen from one record: the other record, and how it is related.
+type Linked struct {
+	As string // the key of a link.Meaning, as seen from the first record
+	To record.ID
+}
+
+// Links returns a record's links: those that it holds itself, and the inverse of those that other records hold to it. A link that both
+// sides hold is returned once.
+func (d *Desk) Links(state *record.State) ([]Linked, error) {
+	var links []Linked
+	seen := map[Linked]bool{}
+	add := func(l Linked) {
+		if !seen[l] {
+			seen[l] = true
+			links = append(links, l)
+		}
+	}
+	for _, own := range record.LinksOf(state) {
+		add(Linked(own))
+	}
+	for _, id := range d.backlinks(state.ID) {
+		other, err := d.store.View(id)
+		if err != nil {
+			return nil, err
+		}
+		if other == nil || other.Archived {
+			continue
+		}
+		for _, theirs := range record.LinksOf(other) {
+			if theirs.To == state.ID {
+				meaning, _ := link.Of(theirs.As)
+				add(Linked{As: meaning.Inverse, To: other.ID})
+			}
+		}
+	}
+	return links, nil
+}
+
+// LinkTypes returns the types of link that a record may have, in display order: the general ones and, for assets and services, the CMDB
+// relations that the asset's class allows.
+func (d *Desk) Meanings(state *record.State) []link.Meaning {
+	return slices.DeleteFunc(link.Meanings(), func(m link.Meaning) bool { return !allowsLinkType(d, state, m) })
+}
+
+func allowsLinkType(d *Desk, state *record.State, meaning link.Meaning) bool {
+	if !meaning.Relation {
+		return true
+	}
+	relations := d.Rulebook().Relations
+	classField := d.RulesOf(state.Kind).ClassField
+	if classField == "" || relations == nil {
+		return d.Kinds().Has(state.Kind, trait.Related)
+	}
+	allowed := relations(state.Shown(classField).AsText())
+	return allowed == nil || slices.Contains(allowed, meaning.Key)
+}
+
+// Link links a record to another one. If the link already exists, nothing changes.
+func (d *Desk) Link(ctx context.Context, actor Actor, id record.ID, as string, to record.ID) (*record.State, error) {
+	const op = "desk.Link"
+	state, err := d.Find(op, id)
+	if err != nil {
+		return nil, err
+	}
+	other, err := d.Find(op, to)
+	if err != nil {
+		return nil, err
+	}
+	meaning, known := link.Of(as)
+	if !known {
+		return nil, fault.Newf(fault.Invalid, op, "There is no link of the kind %q.", as)
+	}
+	if id == to {
+		return nil, fault.New(fault.Invalid, op, "A record is not linked with itself. Choose another one.")
+	}
+	if !d.Kinds().Has(other.Kind, trait.Linked) || !d.Kinds().Has(state.Kind, trait.Linked) {
+		return nil, fault.New(fault.Invalid, op, "Records of this kind are not linked.")
+	}
+	inverse, _ := link.Of(meaning.Inverse)
+	if !allowsLinkType(d, state, meaning) || !allowsLinkType(d, other, inverse) {
+		return nil, fault.Newf(fault.Invalid, op, "These two do not hang together like this: \"%s\". Choose another meaning, or allow it in the asset's class.", meaning.Label)
+	}
+	links, err := d.Links(state)
+	if err != nil {
+		return nil, err
+	}
+	for _, held := range links {
+		if held == (Linked{As: as, To: to}) {
+			return state, nil
+		}
+	}
+	if isHeldByTarget(d, state, other) {
+		if _, err := d.Link(ctx, actor, to, meaning.Inverse, id); err != nil {
+			return nil, err
+		}
+		return state, nil
+	}
+	return d.Change(ctx, actor, Intent{Record: id, Action: "link", Mutations: []record.Mutation{{
+		Op: record.OpAdd, Field: record.FieldLinks, Value: record.Link{As: as, To: to}.Value(),
+	}}})
+}
+
+// Unlink removes a link, from whichever of the two records holds it.
+func (d *Desk) Unlink(ctx context.Context, actor Actor, id record.ID, as string, to record.ID) (*record.State, error) {
+	const op = "desk.Unlink"
+	state, err := d.Find(op, id)
+	if err != nil {
+		return nil, err
+	}
+	meaning, _ := link.Of(as)
+	for _, side := range []struct {
+		holder record.ID
+		link   record.Link
+	}{{id, record.Link{As: as, To: to}}, {to, record.Link{As: meaning.Inverse, To: id}}} {
+		holder, err := d.store.View(side.holder)
+		if err != nil {
+			return nil, err
+		}
+		if holder == nil || !holdsLink(holder, side.link) {
+			continue
+		}
+		if err := recordLinkRemoval(ctx, d, actor, holder, side.link); err != nil {
+			return nil, err
+		}
+		if _, err := d.Change(ctx, actor, Intent{Record: side.holder, Action: "unlink", Mutations: []record.Mutation{{
+			Op: record.OpRemove, Field: record.FieldLinks, Value: side.link.Value(),
+		}}}); err != nil {
+			return nil, err
+		}
+	}
+	return d.store.View(state.ID)
+}
+
+func holdsLink(state *record.State, wanted record.Link) bool {
+	for _, held := range record.LinksOf(state) {
+		if held == wanted {
+			return true
+		}
+	}
+	return false
+}
+
+// isHeldByTarget reports whether a link between two records is stored on the second one, whichever side asks for it.
+func isHeldByTarget(d *Desk, from, to *record.State) bool {
+	return from != nil && to != nil && slices.ContainsFunc(d.hooks.linkHolders, func(holds func(from, to *record.State) bool) bool {
+		return holds(from, to)
+	})
+}
+
+// recordLinkRemoval dates the removal of a link that a service holds to a contract or licence, as older releases stored them.
+func recordLinkRemoval(ctx context.Context, d *Desk, actor Actor, service *record.State, held record.Link) error {
+	paying, err := d.Store().View(held.To)
+	if err != nil || !isHeldByTarget(d, service, paying) {
+		return err
+	}
+	meaning, _ := link.Of(held.As)
+	_, err = d.Change(ctx, actor, Intent{Record: paying.ID, Action: "unlink", Mutations: []record.Mutation{{
+		Op: record.OpRemove, Field: record.FieldLinks, Value: record.Link{As: meaning.Inverse, To: service.ID}.Value(),
+	}}})
+	return err
+}

@@ -1,0 +1,90 @@
+package desk
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/service/task"
+)
+
+// objection checks a transition against open tasks and KindRules.Objection. It returns the further fields that are missing, and the
+// reason why the transition cannot be taken, or "".
+func (d Transitions) objection(state *record.State, to string, value func(field string) record.Value) (missing []record.Definition, why string) {
+	if why := d.openTasksObjection(state, to); why != "" {
+		return nil, why
+	}
+	object := d.RulesOf(state.Kind).Objection
+	if object == nil {
+		return nil, ""
+	}
+	names, why := object(d.Desk, state, to, value)
+	kind, known := d.Kinds().Kind(state.Kind)
+	if !known {
+		return nil, why
+	}
+	for _, name := range names {
+		if definition, there := kind.Field(name); there && len(value(name)) == 0 {
+			missing = append(missing, definition)
+		}
+	}
+	return missing, why
+}
+
+// maxTasksNamed is how many blocking tasks a message names.
+const maxTasksNamed = 3
+
+// openTasksObjection returns a message that names the tasks which must be finished before a record enters a state, or "".
+func (d Transitions) openTasksObjection(state *record.State, to string) string {
+	machine, hasWorkflow := d.Machine(state.Kind)
+	if !hasWorkflow {
+		return ""
+	}
+	states := machine.States()
+	at := slices.IndexFunc(states, func(s workflow.State) bool { return s.Key == to })
+	if at < 0 || states[at].TasksDone == "" {
+		return ""
+	}
+	tasks, err := d.TasksWithMerged(state.ID)
+	if err != nil {
+		return fault.SentenceOf(err)
+	}
+	var titles []string
+	for _, one := range tasks {
+		blocks := states[at].TasksDone == workflow.AllTasks || one.Shown(task.FieldCompulsory).AsFlag()
+		if blocks && !d.IsFinished(one) {
+			titles = append(titles, one.Shown(trait.FieldTitle).AsText())
+		}
+	}
+	if len(titles) == 0 {
+		return ""
+	}
+	more := ""
+	if len(titles) > maxTasksNamed {
+		more = " (+" + strconv.Itoa(len(titles)-maxTasksNamed) + ")"
+		titles = titles[:maxTasksNamed]
+	}
+	return "These tasks have to be done first, or marked as not needed: " + strings.Join(titles, "; ") + more + "."
+}
+
+// addObjections adds the further fields and the objection, if any, to an offered transition.
+func (d Transitions) addObjections(state *record.State, step *Step) {
+	if form := d.RulesOf(state.Kind).TransitionForm; form != nil {
+		required, offered := form(step.To, state)
+		step.Required, step.Offered = append(step.Required, required...), append(step.Offered, offered...)
+		return // objections are resolved in the transition's own form
+	}
+	missing, why := d.objection(state, step.To, state.Shown)
+	for _, definition := range missing {
+		if !slices.ContainsFunc(step.Required, func(one record.Definition) bool { return one.Name == definition.Name }) {
+			step.Required = append(step.Required, definition)
+		}
+	}
+	if why != "" && step.Allowed {
+		step.Allowed, step.Why = false, why
+	}
+}

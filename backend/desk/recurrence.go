@@ -1,0 +1,89 @@
+package desk
+
+import (
+	"slices"
+	"time"
+
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/service/automation"
+)
+
+// ActionRecur is the action of the system edits that create a recurring record.
+const ActionRecur = "recur"
+
+// RecurrenceEdits returns the system edits that create the recurring records that are due, once for each site. Of the occurrences
+// missed while there was no leader, only the latest is created. errs holds the failures, by the recurrence's label.
+func (d Automation) ComingBack(r record.Reader, now time.Time) (drafts []record.Draft, errs map[string]error) {
+	errs = map[string]error{}
+	for i := range d.Rulebook().Recurring {
+		recurring := &d.Rulebook().Recurring[i]
+		at := recurring.Plan.Last(now)
+		if at.IsZero() || !d.wasConfiguredAt(recurring.Key, at) {
+			continue
+		}
+		for _, site := range d.SiteCodes(r, recurring.Sites) {
+			id := recurring.Record(site, at)
+			if there, err := r.Committed(id); err != nil || there != nil {
+				continue
+			}
+			draft, err := d.recurrenceDraft(recurring, site, id)
+			if err != nil {
+				errs[recurring.Label] = err
+				continue
+			}
+			drafts = append(drafts, draft)
+		}
+	}
+	return drafts, errs
+}
+
+// wasConfiguredAt reports whether a recurrence was in the configuration at an instant. One that is added today does not create
+// yesterday's record.
+func (d Automation) wasConfiguredAt(key string, at time.Time) bool {
+	rules := d.Rulebook()
+	if rules.At != nil {
+		rules = rules.At(at)
+	}
+	return rules != nil && slices.ContainsFunc(rules.Recurring, func(recurring automation.Recurring) bool { return recurring.Key == key })
+}
+
+// SiteCodes returns named if it is not empty, and otherwise the sorted codes of all sites.
+func (d *Desk) SiteCodes(r record.Reader, named []string) []string {
+	if len(named) > 0 {
+		return named
+	}
+	var codes []string
+	for _, id := range d.Having(identity.Site, nil) {
+		if site, err := r.Committed(id); err == nil && site != nil && !site.Archived {
+			codes = append(codes, site.Shown(identity.FieldCode).AsText())
+		}
+	}
+	slices.Sort(codes)
+	return codes
+}
+
+func (d Automation) recurrenceDraft(recurring *automation.Recurring, site string, id record.ID) (record.Draft, error) {
+	kind, known := d.Kinds().Kind(recurring.Kind)
+	fields := map[string]record.Value{}
+	if known {
+		for _, field := range kind.Fields {
+			word, given := recurring.Fields[field.Name]
+			if !given {
+				continue
+			}
+			value, err := d.parseConfigValue(field, recurring.File, word)
+			if err != nil {
+				return record.Draft{}, err
+			}
+			fields[field.Name] = value
+		}
+	}
+	creation := Creation{ID: id, Kind: recurring.Kind, Site: site, Action: ActionRecur, Fields: fields, Elements: map[string][]record.Value{}}
+	for _, tag := range recurring.Tags {
+		creation.Elements[trait.FieldTags] = append(creation.Elements[trait.FieldTags], record.Text(tag))
+	}
+	draft, _, err := d.DraftOf(Actor{Site: site}, creation)
+	return draft, err
+}

@@ -1,0 +1,171 @@
+package desk
+
+import (
+	"regexp"
+	"slices"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/service/task"
+)
+
+// Actions of the edits that move a ticket to another site. An edit never crosses spaces, so a person makes one at the old site, and the
+// leader proposes the rest as system edits until the move is complete.
+const (
+	ActionMove    = "move"     // a person moves a ticket; from then on it takes only comments at the old site
+	ActionArrive  = "arrive"   // the ticket is created at the new site
+	ActionGoAlong = "go_along" // its tasks are moved too, and arrive in the same way
+	ActionFollow  = "follow"   // entries added at the old site since the move are copied to the new one
+	ActionForward = "forward"  // the old site records the ticket's new number
+)
+
+// ReasonMoved is the code of an edit that is refused because the ticket was moved to another site.
+const ReasonMoved fault.Code = "moved"
+
+// SiteCodePattern matches every well-formed site code. The codes of new sites follow a stricter pattern.
+var SiteCodePattern = regexp.MustCompile(`^[A-Za-z0-9_-]{1,32}$`)
+
+// refuseEditOfMoved refuses a person's edit of a ticket that was moved to another site, unless isAllowedAfterMove accepts its
+// mutations.
+func (d *Desk) refuseEditOfMoved(r record.Reader, author record.ID, mutations []record.Mutation) (*record.Reason, error) {
+	if author == (record.ID{}) {
+		return nil, nil
+	}
+	checked := map[record.ID]bool{}
+	for i := range mutations {
+		m := &mutations[i]
+		if m.Op == record.OpCreate {
+			checked[m.Record] = true
+		}
+		if checked[m.Record] || isAllowedAfterMove(m) {
+			continue
+		}
+		checked[m.Record] = true
+		state, err := r.Committed(m.Record)
+		if err != nil {
+			return nil, err
+		}
+		if state == nil || !d.Kinds().Has(state.Kind, trait.Movable) {
+			continue
+		}
+		if site := sitemove.MovedTo(state); site != "" {
+			return movedRefusal(site, state.Shown(sitemove.FieldMovedAs).AsText()), nil
+		}
+	}
+	return nil, nil
+}
+
+func movedRefusal(site, number string) *record.Reason {
+	reason := &record.Reason{Code: string(ReasonMoved), Speaks: true, Args: map[string]string{"site": site}}
+	as := ""
+	if number != "" {
+		reason.Args["number"], as = number, " as "+number
+	}
+	reason.Sentence = "It was moved to " + site + as + " before this change was agreed. What was said in it went along; make the rest of it there if it is still right."
+	return reason
+}
+
+// isAllowedAfterMove reports whether a mutation may be applied to the ticket that a move left behind: it adds an entry that is copied
+// to the new site, changes no content, or erases content.
+func isAllowedAfterMove(m *record.Mutation) bool {
+	switch m.Op {
+	case record.OpAppend:
+		return slices.Contains(commentLists, m.Field)
+	case record.OpSettle:
+		return m.Field == ""
+	case record.OpAdd:
+		return m.Field == record.FieldFormerNumbers
+	}
+	return m.Op.Redacts()
+}
+
+// commentLists are the lists that people append to.
+var commentLists = []string{trait.FieldReplies, trait.FieldNotes, trait.FieldWork, attachment.Field}
+
+// protectSystemFields refuses a person's edit of fields that only the system sets, such as SLA breaches and the fields of a site move.
+// It allows a valid move, the reassignment of an approval, and imports that restore records as they were.
+func (d *Decider) protectSystemFields(r record.Reader, e *record.Edit) (*record.Reason, error) {
+	if e.Author == (record.ID{}) {
+		return nil, nil
+	}
+	created, set := map[record.ID]bool{}, map[record.ID]string{}
+	for i := range e.Mutations {
+		m := &e.Mutations[i]
+		switch {
+		case m.Op == record.OpCreate:
+			created[m.Record] = true
+		case slices.ContainsFunc(m.With, func(p record.Pair) bool { return sitemove.IsMoving(p.Field) }):
+			return invalidMoveRefusal(), nil
+		case isReassignment(e.Action, m): // see validateReassignment
+		case slices.Contains(d.desk.hooks.fields.SystemOnly, m.Field) && !(e.Action == ActionImport && created[m.Record]):
+			return &record.Reason{Code: "not_system", Sentence: "Which promises were broken is noted by the sync nodes, not by people."}, nil
+		case !sitemove.IsMoving(m.Field):
+		case e.Action == ActionImport && created[m.Record]:
+			set[m.Record] += m.Field
+		default:
+			if reason, err := d.validateMove(r, e, m); reason != nil || err != nil {
+				return reason, err
+			}
+		}
+	}
+	for _, fields := range set { // an import may restore a completed move, but not start one
+		if fields == sitemove.FieldMovedTo {
+			return invalidMoveRefusal(), nil
+		}
+	}
+	return nil, nil
+}
+
+func invalidMoveRefusal() *record.Reason {
+	return &record.Reason{Code: "not_a_move", Sentence: "A ticket is moved to another site by the step for that alone, not by changing its fields."}
+}
+
+// validateMove checks the single mutation with which a person moves a ticket to another site.
+func (d *Decider) validateMove(r record.Reader, e *record.Edit, m *record.Mutation) (*record.Reason, error) {
+	state, err := r.Committed(m.Record)
+	if err != nil || state == nil {
+		return nil, err // the evaluation reports the missing record
+	}
+	site := sitemove.SiteIn(m.Value)
+	if e.Action != ActionMove || len(e.Mutations) != 1 || m.Op != record.OpSet || m.Field != sitemove.FieldMovedTo || !m.Value.Equal(sitemove.Toward(site)) ||
+		!d.desk.IsMovable(state.Kind) {
+		return invalidMoveRefusal(), nil
+	}
+	if site == state.Space.Site() || !SiteCodePattern.MatchString(site) {
+		return &record.Reason{Code: "not_a_site", Sentence: "The ticket can only be moved to another site."}, nil
+	}
+	there, err := d.deviceServesSite(r, e.ID.Device, site)
+	if err != nil || there {
+		return nil, err
+	}
+	return &record.Reason{
+		Code:     "not_your_site",
+		Sentence: "The device on which this was asked for is not for the site " + site + ", so it cannot move tickets there.",
+		Args:     map[string]string{"site": site},
+	}, nil
+}
+
+// deviceServesSite reports whether a device syncs a site: one of its own or, for a node, any site of the organisation.
+func (d *Decider) deviceServesSite(r record.Reader, id record.DeviceID, site string) (bool, error) {
+	device, err := r.Committed(identity.DeviceRecord(id))
+	if err != nil {
+		return false, err
+	}
+	if slices.Contains(identity.SitesOf(device), site) {
+		return true, nil
+	}
+	if device == nil || device.Shown(identity.FieldRole).AsText() != identity.RoleNode {
+		return false, nil
+	}
+	known, err := record.HolderOf(r, record.Organisation, identity.Site, identity.FieldCode, record.Text(site))
+	return known != record.ID{}, err
+}
+
+// IsMovable reports whether people can move records of a kind to another site. A task moves only with its parent.
+func (d *Desk) IsMovable(kind string) bool {
+	return kind != task.Task && d.Kinds().Has(kind, trait.Movable)
+}

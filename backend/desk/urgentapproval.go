@@ -1,0 +1,105 @@
+package desk
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+	"holdfast/backend/service/approval"
+)
+
+// isUrgent reports whether the approval of a record cannot wait until a node is reachable.
+func (d Approvals) isUrgent(state *record.State) bool {
+	is := d.RulesOf(state.Kind).Approval.IsUrgent
+	return is != nil && is(state.Shown)
+}
+
+// withPredictedRound returns an urgent record with the approval round that the leader will start once it has the tentative edits, so
+// that people at an offline site can vote in it. If the leader starts another round, their votes are parked.
+func (d Approvals) withPredictedRound(state *record.State) *record.State {
+	if state.Pending == 0 || !d.isUrgent(state) {
+		return state
+	}
+	asking, yes := d.editRequestingApproval(state)
+	if asking == nil {
+		return state
+	}
+	round := d.Decider().newRound(d.Views(), asking, state, approval.RoundOn(state), yes)
+	if len(round.Groups) == 0 || approval.RoundCalled(state, round.ID) != nil {
+		return state
+	}
+	predicted := *state
+	predicted.Fields = maps.Clone(state.Fields)
+	rounds := state.Fields[trait.FieldApprovals]
+	rounds.Items = append(slices.Clip(rounds.Items), record.Item{ID: round.ID, Value: round.Entry()})
+	predicted.Fields[trait.FieldApprovals] = rounds
+	return &predicted
+}
+
+// editRequestingApproval returns the last tentative edit that requests approval of a record or changes its subject, or nil, and the
+// approving transition.
+func (d Approvals) editRequestingApproval(state *record.State) (asking *record.Edit, yes workflow.Transition) {
+	kind, known := d.Kinds().Kind(state.Kind)
+	machine, hasWorkflow := d.MachineOf(state)
+	committed, err := d.store.Committed(state.ID)
+	if !known || !hasWorkflow || err != nil {
+		return nil, yes
+	}
+	status := ""
+	if committed != nil {
+		status = committed.Shown(trait.FieldStatus).AsText()
+	}
+	for _, edit := range d.tentative(state.ID) {
+		matters := false
+		for _, m := range edit.Mutations {
+			if m.Record != state.ID {
+				continue
+			}
+			field, _ := kind.Field(m.Field)
+			matters = matters || field.Judged || m.Op == record.OpTransition
+			if m.Op == record.OpTransition {
+				status = m.Value.AsText()
+			}
+		}
+		if step, _, asks := machine.Decision(status); asks && matters {
+			asking, yes = edit, step
+		}
+	}
+	return asking, yes
+}
+
+// advanceIfApproved takes the approving transition of an urgent record that has enough votes, without waiting for the leader to count
+// them.
+func (d Approvals) advanceIfApproved(ctx context.Context, actor Actor, state *record.State) (*record.State, error) {
+	status := d.ApprovalOf(state, actor.Person)
+	if !d.isUrgent(state) || status == nil || !status.Open || status.Result.Outcome != approval.Approved {
+		return state, nil
+	}
+	machine, _ := d.MachineOf(state)
+	yes, _, _ := machine.Decision(state.Shown(trait.FieldStatus).AsText())
+	draft := record.Draft{Space: state.Space, Author: actor.Person, Action: "transition", Mutations: []record.Mutation{TransitionTo(state, yes.To)}}
+	if d.PermitLocally("desk.Vote", draft) != nil {
+		return state, nil // the vote is saved, and somebody else takes the transition
+	}
+	if _, err := d.store.Append(ctx, draft); err != nil {
+		return nil, err
+	}
+	return d.store.View(state.ID)
+}
+
+// repeatsUrgentApproval reports whether a transition is the one that the leader has just taken itself after counting the votes.
+func (d Approvals) repeatsUrgentApproval(state *record.State, m *record.Mutation) bool {
+	if !d.isUrgent(state) || !state.Shown(m.Field).Equal(m.Value) || len(m.With) > 0 {
+		return false
+	}
+	machine, hasWorkflow := d.MachineOf(state)
+	round := approval.RoundOn(state)
+	if !hasWorkflow || round == nil {
+		return false
+	}
+	yes, _, asks := machine.Decision(m.From)
+	return asks && yes.To == m.Value.AsText() && approval.Tally(round, approval.VotesOn(state)).Outcome == approval.Approved
+}

@@ -1,0 +1,342 @@
+package desk
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/format/markdown"
+	"holdfast/backend/service/approval"
+)
+
+// Actions of the edits with which people vote.
+const (
+	ActionApprove = "approve"
+	ActionRefuse  = "refuse"
+)
+
+// Ballot is a person's approval or rejection.
+type Ballot struct {
+	Round  record.ID // the round that was displayed; zero means the latest
+	Seat   record.ID // the approver voted for; zero means the actor, or else somebody whose deputy the actor is
+	Yes    bool
+	Reason string // required for a rejection
+	// Meeting is the CAB meeting in which the vote is cast. Its chair votes for all members who attend.
+	Meeting record.ID
+	// Alone decides in place of all approvers; see IsEscalated.
+	Alone bool
+}
+
+// Vote approves or rejects a record. The leader determines the result from all votes.
+func (d Approvals) Vote(ctx context.Context, actor Actor, id record.ID, b Ballot) (*record.State, error) {
+	const op = "desk.Vote"
+	state, err := d.Find(op, id)
+	if err != nil {
+		return nil, err
+	}
+	state = d.withPredictedRound(state)
+	round := approval.RoundOn(state)
+	if round == nil || !d.awaitsApproval(state) || d.isOnHold(state) {
+		return nil, fault.New(fault.Conflict, op, "Nobody is asked to approve this now. It may have been decided meanwhile.")
+	}
+	if b.Round != (record.ID{}) && !round.Counts(b.Round) {
+		return nil, fault.New(JudgedChanged, op, "It was changed after it was shown to you. Look at what it says now, and decide again.")
+	}
+	if !b.Yes && strings.TrimSpace(b.Reason) == "" {
+		return nil, fault.New(ReasonMissing, op, "Say why you refuse, so that whoever asked knows what to do about it.")
+	}
+	if b.Alone {
+		return d.decideAlone(ctx, actor, state, b)
+	}
+	if b.Seat == (record.ID{}) {
+		b.Seat = d.seatOf(d.Views(), state, round, actor.Person)
+	}
+	seats := d.SpeaksFor(state, b.Meeting, actor.Person)
+	if b.Seat != (record.ID{}) || len(seats) == 0 {
+		seats = append(seats, b.Seat)
+	}
+	dependencies := d.lastTentative(state.Space, id, b.Meeting)
+	var mutations []record.Mutation
+	for _, seat := range seats {
+		vote := approval.Vote{Round: round.ID, Seat: seat, Yes: b.Yes, Reason: strings.TrimSpace(b.Reason), Meeting: b.Meeting}
+		mutations = append(mutations, record.Mutation{Op: record.OpAppend, Field: trait.FieldVotes, Value: vote.Entry(), Seen: dependencies})
+	}
+	for _, element := range state.Fields[trait.FieldDeciders].Elements {
+		if element.Value.AsRef() == actor.Person {
+			mutations = append(mutations, record.Mutation{Op: record.OpRemove, Field: trait.FieldDeciders, Value: element.Value})
+		}
+	}
+	action := ActionRefuse
+	if b.Yes {
+		action = ActionApprove
+	}
+	if state, err = d.Change(ctx, actor, Intent{Record: id, Action: action, Mutations: mutations}); err != nil {
+		return nil, err
+	}
+	return d.advanceIfApproved(ctx, actor, state)
+}
+
+// lastTentative returns each device's last tentative edit of the given records in a space. A vote depends on them, so that the leader
+// counts it after the request, the other votes and the attendance that it rests on.
+func (d Approvals) lastTentative(space record.Space, records ...record.ID) []record.EditID {
+	if d.tentative == nil {
+		return nil
+	}
+	last := map[record.Incarnation]record.EditID{}
+	for _, id := range records {
+		for _, e := range d.tentative(id) {
+			if e.Space == space && e.ID.Sequence > last[e.ID.Incarnation].Sequence {
+				last[e.ID.Incarnation] = e.ID
+			}
+		}
+	}
+	return slices.SortedFunc(maps.Values(last), record.EditID.Compare)
+}
+
+// decideAlone takes the approving or rejecting transition directly. The reason for a rejection goes into the fields that the transition
+// requires, or else into a note.
+func (d Approvals) decideAlone(ctx context.Context, actor Actor, state *record.State, b Ballot) (*record.State, error) {
+	machine, _ := d.MachineOf(state)
+	step, no, _ := machine.Decision(state.Shown(trait.FieldStatus).AsText())
+	if b.Yes {
+		return d.Change(ctx, actor, Intent{Record: state.ID, Action: ActionApprove, Mutations: []record.Mutation{TransitionTo(state, step.To)}})
+	}
+	refusal := record.Mutation{Op: record.OpTransition, Field: trait.FieldStatus, From: no.From, Value: record.Text(no.To)}
+	for _, name := range machine.Missing(no.From, no.To, func(name string) bool { return IsFilled(state, name) }) {
+		refusal.With = append(refusal.With, record.Pair{Field: name, Value: record.Text(b.Reason)})
+	}
+	mutations := []record.Mutation{refusal}
+	if len(refusal.With) == 0 {
+		list := cmp.Or(d.RulesOf(state.Kind).Approval.RefusalList, trait.FieldNotes)
+		why := record.Named(map[string]record.Value{trait.ItemText: record.Text(markdown.Escape(b.Reason))})
+		mutations = append(mutations, record.Mutation{Op: record.OpAppend, Field: list, Value: why})
+	}
+	return d.Change(ctx, actor, Intent{Record: state.ID, Action: ActionRefuse, Mutations: mutations})
+}
+
+// RepresentedApprovers returns the approvers of a record for whom a person may record votes in a meeting.
+func (d Approvals) SpeaksFor(state *record.State, meeting, person record.ID) []record.ID {
+	round := approval.RoundOn(d.withPredictedRound(state))
+	if round == nil || round.Own(person) {
+		return nil
+	}
+	return slices.DeleteFunc(d.representedInMeeting(d.Views(), state, meeting, person), func(seat record.ID) bool { return seat == person || !round.Asks(seat) })
+}
+
+// representedInMeeting returns the people whom a person represents in a meeting. Only kinds with ApprovalRules.Represented have any, so
+// a CAB decides on changes and on nothing else that its members approve.
+func (d Approvals) representedInMeeting(r record.Reader, about *record.State, meeting, person record.ID) []record.ID {
+	represented := d.RulesOf(about.Kind).Approval.Represented
+	held, err := r.Committed(meeting)
+	if err != nil || held == nil || represented == nil {
+		return nil
+	}
+	return represented(held, person)
+}
+
+// IsEscalated reports whether the deadline of a record's approval has passed, and a person may decide in place of the approvers.
+func (d Approvals) Escalated(state *record.State, person record.ID, now time.Time) bool {
+	round := approval.RoundOn(state)
+	if round == nil || round.Until == 0 || clock.At(now) < round.Until || round.Own(person) || !d.awaitsApproval(state) || d.isOnHold(state) {
+		return false
+	}
+	machine, _ := d.MachineOf(state)
+	yes, _, _ := machine.Decision(state.Shown(trait.FieldStatus).AsText())
+	held, err := RolesOf(d.Views(), person)
+	return err == nil && machine.MayTake(yes.From, yes.To, held) == nil
+}
+
+// awaitsApproval reports whether a record is in a state that waits for approval.
+func (d Approvals) awaitsApproval(state *record.State) bool {
+	kind, known := d.Kinds().Kind(state.Kind)
+	machine, hasWorkflow := d.MachineOf(state)
+	if !known || !hasWorkflow || !kind.Has(trait.Approved) {
+		return false
+	}
+	_, _, asks := machine.Decision(state.Shown(workflowField(kind)).AsText())
+	return asks
+}
+
+// Approval is the status of a record's latest approval round.
+type Approval struct {
+	Round  approval.Round
+	Result approval.Result
+	Open   bool      // whether the record still awaits approval
+	Seat   record.ID // the approver for whom the person may vote now, or zero
+	// NoApprover is set while the record needs approval and nobody is eligible to give it.
+	NoApprover bool
+}
+
+// ApprovalOf returns the status of a record's latest approval round, as a person sees it. It returns nil if nobody was or has to be
+// asked.
+func (d Approvals) ApprovalOf(state *record.State, person record.ID) *Approval {
+	state = d.withPredictedRound(state)
+	round := approval.RoundOn(state)
+	if round == nil {
+		return nil
+	}
+	a := &Approval{Round: *round, Result: approval.Tally(round, approval.VotesOn(state))}
+	a.Open = d.awaitsApproval(state) && !state.Archived && !d.IsWorkedOnElsewhere(d.Views(), state)
+	a.NoApprover = a.Open && d.unfilledGroup(state, round) != nil
+	if len(round.Groups) == 0 && !a.NoApprover {
+		return nil
+	}
+	if a.Open && !d.isOnHold(state) && a.Result.Outcome == approval.Waiting {
+		a.Seat = d.seatOf(d.Views(), state, round, person)
+	}
+	return a
+}
+
+// seatOf returns the approver for whom a person may vote: themselves, or the first one whose deputy they are. It returns zero if there
+// is none.
+func (d Approvals) seatOf(r record.Reader, state *record.State, round *approval.Round, person record.ID) record.ID {
+	if round.Own(person) || person == (record.ID{}) || isInactive(r, person) {
+		return record.ID{}
+	}
+	if round.Asks(person) {
+		return person
+	}
+	for _, group := range round.Groups {
+		for _, seat := range group.Seats {
+			if slices.Contains(deputiesOf(r, state, seat), person) {
+				return seat
+			}
+		}
+	}
+	return record.ID{}
+}
+
+// deputiesOf returns the active people who may vote in an approver's place: their own deputy, and the deputies of the record's services
+// that they own.
+func deputiesOf(r record.Reader, state *record.State, seat record.ID) []record.ID {
+	var deputies []record.ID
+	if person, err := r.Committed(seat); err == nil && person != nil {
+		deputies = append(deputies, person.Shown(identity.FieldDeputy).AsRef())
+	}
+	for _, service := range referencedRecords(r, state, trait.FieldService, trait.FieldServices) {
+		if service.Shown(trait.FieldOwner).AsRef() == seat {
+			deputies = append(deputies, service.Shown(trait.FieldDeputy).AsRef())
+		}
+	}
+	return slices.DeleteFunc(deputies, func(id record.ID) bool { return id == record.ID{} || id == seat || isInactive(r, id) })
+}
+
+// isPartOfVote reports whether a mutation is part of a vote, which needs no permission beyond being an approver.
+func isPartOfVote(m *record.Mutation) bool {
+	return m.Field == trait.FieldVotes && m.Op == record.OpAppend || m.Field == trait.FieldDeciders && m.Op == record.OpRemove
+}
+
+// clearsMention reports whether a mutation marks a mention as read, which needs no permission.
+func clearsMention(m *record.Mutation) bool {
+	return m.Field == trait.FieldMentioned && m.Op == record.OpRemove
+}
+
+// validatePersonalStatements refuses invalid votes, manual edits of the pending approvers, and mentions or self-reported entries that
+// are handled in another person's name.
+func (d Approvals) validatePersonalStatements(r record.Reader, author record.ID, mutations []record.Mutation) (*record.Reason, error) {
+	voted := slices.ContainsFunc(mutations, func(m record.Mutation) bool { return m.Field == trait.FieldVotes && m.Op == record.OpAppend })
+	for i := range mutations {
+		m := &mutations[i]
+		if clearsMention(m) && m.Value.AsRef() != author {
+			return &record.Reason{Code: "not_author", Sentence: "Who was mentioned says themselves that they have seen it."}, nil
+		}
+		if refusal := d.selfReportRefusal(m); refusal != "" && (m.On != 0 || m.By != (record.ID{}) && m.By != author) {
+			return &record.Reason{Code: "not_author", Sentence: refusal}, nil
+		}
+		if m.Field == trait.FieldDeciders && !m.Op.Redacts() && !(voted && m.Op == record.OpRemove) {
+			return &record.Reason{Code: "not_system", Sentence: "Who has to decide follows from the form, and is not changed by hand."}, nil
+		}
+		if m.Field != trait.FieldVotes || m.Op != record.OpAppend {
+			continue
+		}
+		state, err := r.Committed(m.Record)
+		if err != nil {
+			return nil, err
+		}
+		if _, tentative := r.(views); tentative && state != nil {
+			state = d.withPredictedRound(state)
+		}
+		if reason := d.validateVote(r, state, author, m); reason != nil {
+			return reason, nil
+		}
+	}
+	return nil, nil
+}
+
+// validateVote refuses a vote that is backdated, is for the author's own request, is for an approver whom the author does not
+// represent, or rejects without a reason.
+func (d Approvals) validateVote(r record.Reader, state *record.State, author record.ID, m *record.Mutation) *record.Reason {
+	no := func(sentence string) *record.Reason { return &record.Reason{Code: "not_asked", Sentence: sentence} }
+	vote := approval.VoteIn(m.Value, author, 0)
+	var round *approval.Round
+	if state != nil {
+		round = approval.RoundCalled(state, vote.Round)
+	}
+	switch {
+	case round == nil:
+		return no("Nobody was asked to approve this, so there is nothing to vote on.")
+	case m.On != 0 || m.By != (record.ID{}) && m.By != author:
+		return no("A vote is given by whoever it is of, at the time when it is given.")
+	case round.Own(author):
+		return no("Nobody approves or refuses what they asked for themselves.")
+	case !round.Asks(vote.Seat),
+		vote.Seat != author && !slices.Contains(deputiesOf(r, state, vote.Seat), author) && !slices.Contains(d.representedInMeeting(r, state, vote.Meeting, author), vote.Seat):
+		return no("Others are asked to decide on this.")
+	case !vote.Yes && strings.TrimSpace(vote.Reason) == "":
+		return &record.Reason{Code: string(ReasonMissing), Sentence: "A refusal needs a reason."}
+	}
+	return nil
+}
+
+// RoundClosed is the code of a vote that arrived too late to count.
+const RoundClosed fault.Code = "round_closed"
+
+// refuseLateVote parks a vote that no longer counts, so that its author learns of it: the record has changed or was reassigned, or the
+// vote contradicts the decision. A late vote that agrees with the decision is kept.
+func (d Approvals) refuseLateVote(r record.Reader, e *record.Edit) (*record.Reason, error) {
+	at := slices.IndexFunc(e.Mutations, func(m record.Mutation) bool { return m.Field == trait.FieldVotes && m.Op == record.OpAppend })
+	if at < 0 || e.Author == (record.ID{}) || e.Action == ActionImport {
+		return nil, nil
+	}
+	state, err := r.Committed(e.Mutations[at].Record)
+	if err != nil || state == nil {
+		return nil, err
+	}
+	vote, round := approval.VoteIn(e.Mutations[at].Value, e.Author, e.Time), approval.RoundOn(state)
+	if round == nil || !round.Counts(vote.Round) {
+		return &record.Reason{Code: string(RoundClosed), Sentence: "It was changed before this answer arrived, and is asked about anew."}, nil
+	}
+	if !round.Asks(vote.Seat) {
+		return &record.Reason{Code: string(RoundClosed), Sentence: "The approval was reassigned before this answer arrived."}, nil
+	}
+	machine, hasWorkflow := d.MachineOf(state)
+	if !hasWorkflow || d.awaitsApproval(state) {
+		return nil, nil
+	}
+	agrees := approval.Refused
+	if vote.Yes {
+		agrees = approval.Approved
+	}
+	given := approval.VotesOn(state)
+	_, notBegun := machine.JudgedFrom(state.Shown(trait.FieldStatus).AsText())
+	if approval.Tally(round, given).Outcome == agrees || notBegun && (vote.Yes || approval.Tally(round, append(given, vote)).Outcome == agrees) {
+		return nil, nil
+	}
+	return &record.Reason{Code: string(RoundClosed), Sentence: "It had been decided without this answer, which therefore does not count."}, nil
+}
+
+// selfReportRefusal returns the message for an entry in another person's name if the mutation appends to a self-reported list, or "".
+func (d Approvals) selfReportRefusal(m *record.Mutation) string {
+	if m.Op != record.OpAppend {
+		return ""
+	}
+	return d.hooks.fields.SelfReported[m.Field]
+}
