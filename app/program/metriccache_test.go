@@ -75,7 +75,7 @@ func BenchmarkDashboards(b *testing.B) {
 					for _, tile := range board.Tiles {
 						tiles.Go(func() {
 							question := url.Values{"by": {tile.By}, "where": tile.Where}
-							if f, _ := metrics.Called(tile.Figure); !f.Ahead() {
+							if f, _ := metrics.Standard().Called(tile.Figure); !f.Ahead() {
 								question.Set("period", period)
 							}
 							ask(b, p, "GET", "/reports/"+tile.Figure+"?"+question.Encode(), nil)

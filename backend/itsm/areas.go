@@ -17,7 +17,6 @@ import (
 	problemmodule "holdfast/backend/itsm/problem/module"
 	reportingmodule "holdfast/backend/itsm/reporting/module"
 	ticketmodule "holdfast/backend/itsm/ticket/module"
-	"holdfast/backend/service/metrics"
 )
 
 // Areas returns the module of every area. A new area adds its line here. Guards and effects of one stage run in this order.
@@ -38,10 +37,4 @@ func Areas() []area.Module {
 		governancemodule.Module(),
 		financemodule.Module(),
 	}, trialAreas()...)
-}
-
-func init() {
-	for _, module := range Areas() {
-		metrics.Register(module.Metrics...)
-	}
 }

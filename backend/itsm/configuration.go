@@ -21,6 +21,7 @@ func buildConfigSchema() *config.Schema {
 	schema := &config.Schema{
 		Kinds:                kinds,
 		Workflows:            Workflows(),
+		Metrics:              Metrics(),
 		Actions:              desk.Actions(kinds),
 		DefaultApprovals:     map[string]func() *approval.Policy{},
 		DefaultTicketKind:    ticket.Incident,

@@ -8,6 +8,8 @@ import (
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/workflow"
+	"holdfast/backend/itsm/reporting"
+	"holdfast/backend/service/metrics"
 )
 
 // DeskModules returns what the areas add to the desk, in the order of the registry. Callers must not modify the result.
@@ -29,6 +31,7 @@ var kinds = sync.OnceValue(func() record.Catalogue {
 		all = append(all, module.Kinds...)
 	}
 	slices.SortStableFunc(all, func(a, b record.Kind) int { return rank(a.Name) - rank(b.Name) })
+	reporting.OfferMetrics(all, Metrics())
 	return slices.Clip(all)
 })
 
@@ -60,5 +63,14 @@ func Workflows() []workflow.Definition {
 		all = append(all, module.Workflows...)
 	}
 	slices.SortStableFunc(all, func(a, b workflow.Definition) int { return rank(a.Kind) - rank(b.Kind) })
+	return all
+}
+
+// Metrics returns the standard metrics, followed by those that the areas add.
+func Metrics() metrics.Catalogue {
+	all := metrics.Standard()
+	for _, module := range Areas() {
+		all = append(all, module.Metrics...)
+	}
 	return all
 }

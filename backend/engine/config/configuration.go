@@ -260,3 +260,6 @@ func levelChoices(levels []priority.Level) []Choice {
 	}
 	return choices
 }
+
+// Metrics returns the metrics that dashboards and reports may show.
+func (c *Configuration) Metrics() metrics.Catalogue { return c.schema.Metrics }

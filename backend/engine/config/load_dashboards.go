@@ -11,13 +11,13 @@ import (
 	"holdfast/backend/service/metrics"
 )
 
-func dashboardShape() Shape {
+func dashboardShape(known metrics.Catalogue) Shape {
 	return Object("",
 		Required("label", Text("what people look for")),
 		Optional("roles", List("to whom it is offered; left out: to everybody", Text("a role's key"))),
 		Required("period", Text("such as 30d, last_month, 12m")),
 		Required("tiles", List("in their order", Object("",
-			Required("figure", OneOf("what it shows", metrics.Names()...)),
+			Required("figure", OneOf("what it shows", known.Names()...)),
 			Optional("by", Text("such as team, or time")),
 			Optional("where", List("of which records", Text("such as priority=1"))),
 		))),
@@ -31,7 +31,7 @@ func (l *Loader) loadDashboard(file string) {
 		return
 	}
 	defer l.Collect(d)
-	if err := dashboard.Check(); err != nil {
+	if err := dashboard.Check(l.schema.Metrics); err != nil {
 		d.AddProblem("tiles", fault.SentenceOf(err), nil)
 	}
 	l.config.Dashboards = append(l.config.Dashboards, dashboard)

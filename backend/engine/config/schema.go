@@ -8,6 +8,7 @@ import (
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 	"holdfast/backend/service/approval"
+	"holdfast/backend/service/metrics"
 )
 
 // Schema is everything that this package needs to know about the ITSM areas in order to describe and load a configuration. It must not be
@@ -25,6 +26,8 @@ type Schema struct {
 	DefaultTicketKind string
 	// DefaultRecurringKind is the kind of a recurring record whose file names none.
 	DefaultRecurringKind string
+	// Metrics are those that dashboards and reports may show.
+	Metrics metrics.Catalogue
 	// Sections are the areas' own files.
 	Sections []Section
 

@@ -87,7 +87,7 @@ func (s *Schema) engineFiles() []FileShape {
 		{filesTemplate, "A ticket filled in advance.", false, templateShape(s.ticketKinds()...), 150},
 		{filesLaterTemplate, "A record of any kind filled in advance, with its tasks.", false, templateShape(append(s.laterKinds(), s.ticketKinds()...)...), 160},
 		{filesReply, "A text that people send often, with what it changes. They find it by / where they write.", false, replyShape(), 170},
-		{filesDashboard, "Figures side by side, and for whom they are.", false, dashboardShape(), 190},
+		{filesDashboard, "Figures side by side, and for whom they are.", false, dashboardShape(s.Metrics), 190},
 		{filesMacro, "Several changes and a text that people make by one key.", false, macroShape(), 200},
 		{filesForm, "What people fill in to ask for something that a service offers, and who has to agree.", false, formShape(), 210},
 		{filesApprovals, "Who has to agree to records that no form asks for, such as contracts. The name of the file is the kind's.", false, approvalShape("",

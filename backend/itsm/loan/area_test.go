@@ -61,7 +61,7 @@ func TestTheMetricCountsLoansOnly(t *testing.T) {
 	app.CreateIncident(t, nil)
 	app.Settle(t)
 	report := apptest.Get[reportingapi.Report](t, app, "/reports/loans?period=7d")
-	if report.Value == nil || *report.Value != 2 {
+	if report.Total == nil || *report.Total != 2 {
 		t.Errorf("the report is %+v, want a value of 2", report)
 	}
 }

@@ -47,12 +47,8 @@ const (
 
 // QuestionFields gives those with which a record asks for a figure.
 func QuestionFields(required bool) []record.Definition {
-	var all []record.Choice
-	for _, f := range metrics.All() {
-		all = append(all, record.Choice{Key: f.Name, Label: f.Label})
-	}
 	fields := []record.Definition{
-		{Name: FieldFigure, Label: "Figure", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: all},
+		{Name: FieldFigure, Label: "Figure", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: metricChoices(metrics.Standard())},
 		{Name: FieldPeriod, Label: "Period", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: metrics.Periods()},
 		{Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
 		{Name: customer.FieldCustomer, Label: "Customer", Rule: record.RuleRegister, Type: record.TypeRef, Target: customer.Customer, Facet: true},
@@ -131,13 +127,31 @@ func Lifecycles() []workflow.Definition {
 }
 
 // Unmeasured reports whether an improvement states a result that is no value of its figure. The period may follow it in brackets.
-func Unmeasured(value func(field string) record.Value) bool {
+func Unmeasured(known metrics.Catalogue, value func(field string) record.Value) bool {
 	result := value(FieldResult).AsText()
-	of, err := metrics.Called(value(FieldFigure).AsText())
+	of, err := known.Called(value(FieldFigure).AsText())
 	if result == "" || err != nil {
 		return false
 	}
 	amount, _, _ := strings.Cut(result, "(")
 	_, readable := of.Read(amount)
 	return !readable
+}
+
+// OfferMetrics sets the choices of every field that names a metric. It changes the kinds in place.
+func OfferMetrics(kinds record.Catalogue, known metrics.Catalogue) {
+	for i := range kinds {
+		for j := range kinds[i].Fields {
+			if field := &kinds[i].Fields[j]; field.Name == FieldFigure {
+				field.Choices = metricChoices(known)
+			}
+		}
+	}
+}
+
+func metricChoices(known metrics.Catalogue) (choices []record.Choice) {
+	for _, metric := range known {
+		choices = append(choices, record.Choice{Key: metric.Name, Label: metric.Label})
+	}
+	return choices
 }

@@ -19,7 +19,7 @@ func day(text string) time.Time {
 var march = Period{day("2026-03-01"), day("2026-04-01")}
 
 func answer(name string, by *Dimension, facts []Fact) string {
-	f, _ := Called(name)
+	f, _ := Standard().Called(name)
 	total, rows := (&Question{Figure: f, Period: march, Now: day("2026-12-01"), By: by}).Answer(FactsOf(facts...))
 	said := fmt.Sprint(*cmp.Or(total.Value, new(math.NaN())), total.Count, total.Statistics)
 	for _, row := range rows {
@@ -97,14 +97,14 @@ func FuzzTargetsAsPeopleWriteThem(f *testing.F) {
 		"resolution 0.125 h": 7.5, "cost 1,200,000.50": 1200000.5,
 	} {
 		name, text, _ := strings.Cut(written, " ")
-		figure, _ := Called(name)
+		figure, _ := Standard().Called(name)
 		if got, ok := figure.Read(text); got != want || ok != (want != 0) {
 			f.Errorf("%s: %v %v", written, got, ok)
 		}
 		f.Add(text)
 	}
 	f.Fuzz(func(t *testing.T, text string) {
-		for _, figure := range All() {
+		for _, figure := range Standard() {
 			if value, ok := figure.Read(text); ok && math.IsNaN(value) {
 				t.Error(text)
 			}

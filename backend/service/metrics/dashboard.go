@@ -26,13 +26,13 @@ type Tile struct {
 const tilesMax = 24
 
 // Check says what is wrong with it.
-func (d *Dashboard) Check() error {
+func (d *Dashboard) Check(known Catalogue) error {
 	_, err := PeriodCalled(d.Period, time.Unix(0, 0).UTC())
 	if len(d.Tiles) > tilesMax {
 		return fault.New(fault.Invalid, "figure.Check", "A dashboard has at most 24 tiles.")
 	}
 	for _, tile := range d.Tiles {
-		f, unknown := Called(tile.Figure)
+		f, unknown := known.Called(tile.Figure)
 		if unknown != nil {
 			return unknown
 		}

@@ -81,23 +81,26 @@ var definitions = []*Figure{
 		"The percentage of answers 9 and 10 less that of 0 to 6. Below 5 answers there is no figure."},
 }
 
-// All gives the figures. Nobody may change them.
-func All() []*Figure { return definitions }
+// Catalogue is a list of metrics, in the order in which they are offered.
+type Catalogue []*Figure
+
+// Standard returns the metrics that exist whichever areas are registered. Callers must not modify them.
+func Standard() Catalogue { return slices.Clip(definitions) }
 
 // Names gives what scripts call them.
-func Names() (names []string) {
-	for _, f := range definitions {
+func (c Catalogue) Names() (names []string) {
+	for _, f := range c {
 		names = append(names, f.Name)
 	}
 	return names
 }
 
 // Called gives one by its name. Faults: fault.NotFound.
-func Called(name string) (*Figure, error) {
-	if at := slices.Index(Names(), strings.ReplaceAll(strings.ToLower(name), "-", "_")); at >= 0 {
-		return definitions[at], nil
+func (c Catalogue) Called(name string) (*Figure, error) {
+	if at := slices.Index(c.Names(), strings.ReplaceAll(strings.ToLower(name), "-", "_")); at >= 0 {
+		return c[at], nil
 	}
-	return nil, fault.Newf(fault.NotFound, "figure.Called", "There is no figure called %q. There are: %s.", name, strings.Join(Names(), ", "))
+	return nil, fault.Newf(fault.NotFound, "figure.Called", "There is no figure called %q. There are: %s.", name, strings.Join(c.Names(), ", "))
 }
 
 // Dimension gives one of its own by name or label. Faults: fault.Invalid.
@@ -121,15 +124,4 @@ func (f *Figure) Timed() bool { return f.Unit == Minutes || f.Unit == Millisecon
 // Reaches reports whether a value is as good as a target. Where neither way is better, the target is an upper limit.
 func (f *Figure) Reaches(value, target float64) bool {
 	return value == target || (value > target) == (f.Better == More)
-}
-
-// Register adds the metrics of an area to the standard ones. It must be called during package initialisation, because kinds and the
-// configuration's schema list the metrics. It panics if a name is taken or a metric does not count AreaEvent.
-func Register(added ...*Figure) {
-	for _, metric := range added {
-		if metric.Of != AreaEvent || slices.Contains(Names(), metric.Name) {
-			panic("metrics: " + metric.Name + " must have a new name and count AreaEvent")
-		}
-		definitions = append(definitions, metric)
-	}
 }

@@ -3,7 +3,6 @@ package depreciation
 import (
 	"time"
 
-	"holdfast/app/api"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/itsm/asset"
 	"holdfast/backend/service/sla"
@@ -20,7 +19,7 @@ func PlanOf(state *record.State, monthsOf func(class string) int, zone *time.Loc
 		plan.Months = monthsOf(state.Shown(asset.FieldClass).AsText())
 	}
 	if status := state.Fields[asset.FieldStatus]; plan.Left.IsZero() && len(status.Values) > 0 && status.Values[0].Value.AsText() == asset.Disposed {
-		plan.Left = sla.DateOf(api.OriginTime(status.Values[0].Origin).In(zone))
+		plan.Left = sla.DateOf(status.Values[0].Origin.When().Time().In(zone))
 	}
 	lacking := []string{}
 	for _, one := range []struct {

@@ -48,7 +48,7 @@ func dashboards(ctx context.Context, r *api.Reading, _ *api.None) (DashboardList
 	for _, info := range status.Files {
 		if name, is := strings.CutPrefix(info.Path, dashboardFolder); is {
 			drafted := metrics.Dashboard{Key: strings.TrimSuffix(name, ".yaml")}
-			if file, err := r.Config.File(ctx, info.Path, ""); err == nil && yaml.Unmarshal([]byte(file.Text), &drafted) == nil && drafted.Check() == nil {
+			if file, err := r.Config.File(ctx, info.Path, ""); err == nil && yaml.Unmarshal([]byte(file.Text), &drafted) == nil && drafted.Check(knownMetrics(r)) == nil {
 				own = append(own, drafted)
 			}
 		}
@@ -74,7 +74,7 @@ func saveDashboard(ctx context.Context, r *api.Reading, in *dashboardInput) (sav
 	path := dashboardFolder + in.Key + ".yaml"
 	text, unwritten := yaml.Marshal(in.Body)
 	status, err := r.Config.Status(ctx)
-	if err := cmp.Or(in.Body.Check(), unwritten, err); err != nil {
+	if err := cmp.Or(in.Body.Check(knownMetrics(r)), unwritten, err); err != nil {
 		return saved, err
 	}
 	before, _ := r.Config.File(ctx, path, "") // a new one has none

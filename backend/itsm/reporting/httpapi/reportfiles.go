@@ -41,7 +41,7 @@ func (s routes) registerReportFiles(router huma.API) {
 }
 
 func reportFile(ctx context.Context, r *api.Reading, in *reportFileInput, reader api.Localizer) (*huma.StreamResponse, error) {
-	if err := checkReportOptions(in.Name, in.Asking, Tracing{}); err != nil {
+	if err := checkReportOptions(knownMetrics(r), in.Name, in.Asking, Tracing{}); err != nil {
 		return nil, err
 	}
 	file, err := writeReport(ctx, r, in, reader)
@@ -107,7 +107,7 @@ func reportsFor(ctx context.Context, r *api.Reading, in *reportFileInput, reader
 			reports = append(reports, report)
 		} else if len(reports) == 0 || !fault.Is(err, fault.Invalid) {
 			return nil, err
-		} else if f, err := metrics.Called(tile.Figure); err == nil {
+		} else if f, err := knownMetrics(r).Called(tile.Figure); err == nil {
 			reports[0].Notes = append(reports[0].Notes,
 				reader.Translatef("Left out: %s, to which these filters do not apply.", reader.Translate(f.Label)))
 		}

@@ -3,12 +3,13 @@ package httpapi
 import (
 	"slices"
 
+	"holdfast/app/api"
 	"holdfast/backend/core/fault"
 	"holdfast/backend/service/metrics"
 )
 
 // checkReportOptions refuses options that would have no effect on a report, so that nobody takes its result for what they asked for.
-func checkReportOptions(name string, asking Asking, tracing Tracing) error {
+func checkReportOptions(known metrics.Catalogue, name string, asking Asking, tracing Tracing) error {
 	refuse := func(sentence string) error { return fault.New(fault.Invalid, opReport, sentence) }
 	named, dated := asking.Period != "" && asking.Period != "all", asking.From+asking.To != ""
 	switch {
@@ -21,7 +22,7 @@ func checkReportOptions(name string, asking Asking, tracing Tracing) error {
 	case name == serviceReport:
 		return nil
 	}
-	f, err := metrics.Called(name)
+	f, err := known.Called(name)
 	switch {
 	case err != nil:
 		return err
@@ -44,4 +45,9 @@ func (k *reckoning) checkRow(facts *metrics.Facts, rows []metrics.Row, key strin
 		}
 	}
 	return fault.Newf(fault.Invalid, opReport, "This report has no row with the key %q.", key)
+}
+
+// knownMetrics returns the standard metrics and those that areas have added.
+func knownMetrics(r *api.Reading) metrics.Catalogue {
+	return r.Config.Words().Configuration().Metrics()
 }

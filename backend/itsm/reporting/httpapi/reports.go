@@ -108,7 +108,7 @@ func (s routes) registerReports(router huma.API) {
 }
 
 func figures(_ context.Context, r *api.Reading, _ *api.Reader, reader api.Localizer) (list FigureList, err error) {
-	for _, f := range metrics.All() {
+	for _, f := range knownMetrics(r) {
 		view := FigureView{Name: f.Name, Label: reader.Translate(f.Label), Unit: f.Unit, Definition: reader.Translate(f.Definition)}
 		view.Timed, view.Periodic = f.Timed(), !f.Ahead()
 		for _, d := range f.Dimensions {
@@ -123,7 +123,7 @@ func figures(_ context.Context, r *api.Reading, _ *api.Reader, reader api.Locali
 }
 
 func report(ctx context.Context, r *api.Reading, in *reportInput, reader api.Localizer) (Report, error) {
-	if err := checkReportOptions(in.Name, in.Asking, in.Tracing); err != nil {
+	if err := checkReportOptions(knownMetrics(r), in.Name, in.Asking, in.Tracing); err != nil {
 		return Report{}, err
 	}
 	return ComputeReport(ctx, r, in.Name, in.Asking, in.Tracing, reader)
@@ -142,7 +142,7 @@ type reckoning struct {
 
 // ComputeReport is the one way to a figure, for screens, scripts, papers and targets.
 func ComputeReport(ctx context.Context, r *api.Reading, name string, asking Asking, tracing Tracing, reader api.Localizer) (Report, error) {
-	f, err := metrics.Called(name)
+	f, err := knownMetrics(r).Called(name)
 	if err != nil {
 		return Report{}, err
 	}

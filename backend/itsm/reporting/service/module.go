@@ -22,8 +22,8 @@ func Module() desk.Module {
 }
 
 // improvementObjection refuses to finish an improvement whose result is not a value of its metric.
-func improvementObjection(_ *desk.Desk, _ *record.State, to string, value desk.FieldValues) (required []string, why string) {
-	if to == reporting.Done && reporting.Unmeasured(value) {
+func improvementObjection(d *desk.Desk, _ *record.State, to string, value desk.FieldValues) (required []string, why string) {
+	if to == reporting.Done && reporting.Unmeasured(d.Rulebook().Configuration.Metrics(), value) {
 		return nil, "The result is a value of the figure, such as 95 %, 4 h or 20. Measure it, or write it so."
 	}
 	return nil, ""

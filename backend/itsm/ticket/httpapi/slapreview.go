@@ -157,7 +157,7 @@ func compareCompliance(ctx context.Context, v *api.Services, draft *desk.Desk, a
 		past.Left = page.Total - past.Tickets
 		more = past.Left > 0 && len(page.Rows) > 0 && (all || past.Tickets < maxPastTickets)
 	}
-	kept, err := metrics.Called("sla")
+	kept, err := metrics.Standard().Called("sla")
 	q := metrics.Question{Figure: kept, Period: metrics.Period{To: now.Add(time.Second)}, Now: now}
 	before, _ := q.Answer(metrics.FactsOf(facts[v.Desk]...))
 	after, _ := q.Answer(metrics.FactsOf(facts[draft]...))
