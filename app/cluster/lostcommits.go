@@ -122,8 +122,8 @@ func (s *Service) joinOwnGeneration(context.Context, context.Context) error {
 	return s.savePlace()
 }
 
-// succeedOwnGeneration is for the only node of a cluster whose copy is older than a generation that it began itself. It has stood down, and
-// nobody else can lead: so it catches up with the desktops, and then begins the next generation.
+// succeedOwnGeneration recovers a cluster's only node when it was restored from a copy that predates a generation it began itself. It
+// has stood down and no other node can lead, so it catches up with the desktops and then begins the next generation.
 func (s *Service) succeedOwnGeneration(life context.Context) {
 	for settled := 0; ; {
 		select {

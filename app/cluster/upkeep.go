@@ -59,7 +59,7 @@ func (r *Replica) MaintainStore(ctx context.Context, days int) error {
 		if err != nil {
 			return err
 		}
-		// A backup of an earlier generation may hold another history than the one that this device goes on with.
+		// A backup of an earlier generation may hold a different history from this device's.
 		if covered.Generation == f.Generation {
 			if err := r.Store.DropOwn(ctx, f.Space, f.Generation, covered.Commit); err != nil {
 				return err

@@ -13,7 +13,7 @@ import (
 	"holdfast/backend/engine/reference"
 )
 
-// nameHistory derives former names from the records' histories, so it covers renames made offline, by an import or by an older release.
+// NameHistory derives former names from the records' histories, so it covers renames made offline, by an import or by an older release.
 // It stores nothing, and reads a kind only once the configuration names one of its records.
 type NameHistory struct {
 	service *Service
@@ -118,7 +118,8 @@ func (h *NameHistory) namesOf(kind string) *kindNames {
 	return names
 }
 
-// Published gives the time since which a file contains a name without interruption. A name that only a draft has counts as written now.
+// Published returns the time since which a file has contained a name without interruption. A name that only a draft has counts as
+// written now.
 func (h *NameHistory) Published(name reference.Name) clock.Stamp {
 	current := h.service.current.Load()
 	if known, ok := cached[publishedName](&h.published, name); ok && known.version == current.Commit {

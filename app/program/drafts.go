@@ -26,7 +26,7 @@ func (s *site) dropErasedDrafts() error {
 		of, field, _ := strings.Cut(draft.Key, "/")
 		id, err := uuid.Parse(of)
 		if err != nil {
-			return false, nil // a form's, not a record's
+			return false, nil // the draft of a new record's form
 		}
 		state, err := s.store.View(id)
 		return err == nil && state != nil && state.Shown(field).AsText() == record.Removed, err

@@ -54,7 +54,7 @@ func (p *Program) Unlock(ctx context.Context, with api.Unlocking) error {
 		return err
 	}
 	p.lockedBy = ""
-	if err := p.drafts.Reopen(p.folder.Key); err != nil { // people can work without them
+	if err := p.drafts.Reopen(p.folder.Key); err != nil { // the user can work without the drafts
 		p.config.Log.Warn("what was typed before cannot be read", "error", err)
 	}
 	return nil

@@ -22,8 +22,8 @@ import (
 	"holdfast/backend/engine/store"
 )
 
-// SnapshotFolder lies in the data folder. Its one file holds the lists as they were a while ago, so that a start reads only what changed since. It is derived and
-// disposable.
+// SnapshotFolder is inside the data folder. Its one file holds a snapshot of the lists, so that a start reads only what changed since.
+// It can be deleted at any time.
 const (
 	// SnapshotFolder is inside the data folder. Its one file holds a snapshot of the lists, so that a start reads only what changed
 	// since. It can be deleted at any time.

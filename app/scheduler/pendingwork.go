@@ -65,7 +65,7 @@ func (t *Queue) wake() {
 // QueuedRecord is an entry of the queue as it is saved with the list snapshot.
 type QueuedRecord struct {
 	Record  record.ID `cbor:"1,keyasint"`
-	Lasting bool      `cbor:"2,keyasint,omitempty"` // to be looked at however long ago it changed
+	Lasting bool      `cbor:"2,keyasint,omitempty"` // checked however long ago the record changed
 }
 
 // Snapshot returns the entries for the next start. It returns false while work is being proposed.
