@@ -107,7 +107,8 @@ const anyLoopbackPort = "127.0.0.1:"
 func open(t testing.TB, folder string, role program.Role, clock *Clock) *App {
 	t.Helper()
 	p, err := program.Open(t.Context(), program.Config{
-		Data: folder, Version: "test", Listen: anyLoopbackPort, Role: role, Wall: clock.Now, Log: slog.New(slog.DiscardHandler),
+		Data: folder, Version: "test", Listen: anyLoopbackPort, Role: role, Log: slog.New(slog.DiscardHandler),
+		Wall: clock.Now, Timers: manualTimers{}, PollInterval: pollInterval,
 	})
 	if err != nil {
 		t.Fatal(err)

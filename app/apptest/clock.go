@@ -39,3 +39,13 @@ func (c *Clock) AdvanceTo(to time.Time) { c.Advance(to.Sub(c.Now())) }
 func (c *Clock) Day(offset int) string {
 	return c.Now().UTC().AddDate(0, 0, offset).Format(time.DateOnly) + "T00:00:00Z"
 }
+
+// pollInterval shortens the wait for mail, webhooks and notifications, which the leader sends from loops of its own and not as jobs.
+const pollInterval = 100 * time.Millisecond
+
+// manualTimers never ticks, so however long a test takes, periodic jobs run only at the start and in [App.RunJobs].
+type manualTimers struct{}
+
+func (manualTimers) After(d time.Duration) <-chan time.Time { return time.After(d) }
+
+func (manualTimers) Tick(time.Duration) <-chan time.Time { return nil }

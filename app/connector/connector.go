@@ -38,6 +38,8 @@ type Config struct {
 	Leads    func() bool
 	Identity age.Identity
 	Log      *slog.Logger
+	// PollInterval is how often the leader looks for work. Zero means one second.
+	PollInterval time.Duration
 }
 
 // Connector is safe for concurrent use.
@@ -53,10 +55,10 @@ type Connector struct {
 }
 
 // New makes one; Run sets it to work.
-func New(c Config) *Connector { return &Connector{Config: c, desk: c.Services.Desk} }
-
-// tick is how often the leader looks for something to do.
-const tick = time.Second
+func New(c Config) *Connector {
+	c.PollInterval = cmp.Or(c.PollInterval, time.Second)
+	return &Connector{Config: c, desk: c.Services.Desk}
+}
 
 // pause is false where ctx ended first.
 func pause(ctx context.Context, length time.Duration) bool {
@@ -69,7 +71,7 @@ func pause(ctx context.Context, length time.Duration) bool {
 
 // Run works for as long as this node leads, each time that it does, until ctx ends.
 func (c *Connector) Run(ctx context.Context) {
-	for pause(ctx, tick) {
+	for pause(ctx, c.PollInterval) {
 		if c.Leads() {
 			c.lead(ctx)
 		}
@@ -91,14 +93,14 @@ func (c *Connector) lead(ctx context.Context) {
 	} {
 		running.Go(func() { c.repeat(ctx, round) })
 	}
-	for c.Leads() && pause(ctx, tick) {
+	for c.Leads() && pause(ctx, c.PollInterval) {
 	}
 }
 
 func (c *Connector) repeat(ctx context.Context, round func(context.Context) error) {
 	for wait := time.Duration(0); pause(ctx, wait); {
 		c.CatchUp(ctx)
-		wait = tick
+		wait = c.PollInterval
 		if err := round(ctx); err != nil && ctx.Err() == nil {
 			c.Log.Error("mails, calls or checklists are held up; it is tried again", "error", err)
 			wait = retryMax

@@ -83,7 +83,7 @@ func (j *job) begin(ctx context.Context, direction string) {
 	}[j.of.Kind+direction]
 	ctx, j.stop = context.WithCancel(ctx)
 	j.done.Go(func() {
-		for wait := time.Duration(0); pause(ctx, wait); wait = min(4*wait+tick, retryMax) {
+		for wait := time.Duration(0); pause(ctx, wait); wait = min(4*wait+j.PollInterval, retryMax) {
 			j.worked = false
 			err := work(ctx)
 			if backoff := remote.Backoff(err); backoff > 0 { // asking again sooner prolongs the throttling

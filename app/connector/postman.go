@@ -85,7 +85,7 @@ func (p *postman) work(ctx context.Context) error {
 				return err
 			}
 		}
-		pause(ctx, tick)
+		pause(ctx, p.PollInterval)
 	}
 	return ctx.Err()
 }

@@ -61,7 +61,7 @@ func (j *job) callWebhook(ctx context.Context) error {
 	} else if before.Text(connection.FieldTrouble) == gone {
 		return fault.New(fault.NotFound, "connector.callWebhook", gone)
 	}
-	for err == nil && pause(ctx, tick) {
+	for err == nil && pause(ctx, j.PollInterval) {
 		for _, delivery := range j.waiting(j.desk.AgreedShelf()) {
 			if err = j.call(ctx, hook, delivery); err != nil {
 				break

@@ -15,7 +15,7 @@ func (s *site) startConnector() error {
 	identity, err := s.program.folder.Device.FileIdentity()
 	s.connector = connector.New(connector.Config{
 		Services: s.services, Store: s.store, CatchUp: s.feed.CatchUp, Identity: identity, Log: s.program.config.Log,
-		Leads: func() bool { return s.cluster.Node().Deciding() },
+		Leads: func() bool { return s.cluster.Node().Deciding() }, PollInterval: s.program.config.PollInterval,
 	})
 	s.services.Seal = s.connector.Seal
 	return err

@@ -61,6 +61,8 @@ type Config struct {
 	Random io.Reader
 	Log    *slog.Logger
 	Timers scheduler.Timers // of the background jobs; the system's when nil
+	// PollInterval is how often the leader looks for mail, webhooks and notifications to send. Zero means one second.
+	PollInterval time.Duration
 }
 
 // Program is one running Holdfast on one data folder. It is safe for concurrent use.
