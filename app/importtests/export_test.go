@@ -16,15 +16,14 @@ import (
 	"holdfast/backend/exchange"
 )
 
-// An export brings every kind whole into another site: what records are to each other, fields of one's own, and saved views. A field is there again with its
-// definition.
+// A full export carries every kind into another site, including links, custom fields and saved views.
 func TestAnExportBringsEveryKindWhole(t *testing.T) {
 	from := apptest.New(t, apptest.WithSample())
 	if _, err := from.Services().Config.Edit(t.Context(), "fields/problem.yaml", problemFields, ""); err != nil {
 		t.Fatal(err)
 	}
 	from.Publish(t)
-	made := apptest.Post[api.RecordView](t, from, "/records/problem", apptest.CreateBody("title", "Noise in the lab", "own_lab", "north"))
+	problem := apptest.Post[api.RecordView](t, from, "/records/problem", apptest.CreateBody("title", "Noise in the lab", "own_lab", "north"))
 	view := apptest.Post[api.RecordView](t, from, "/records/view", apptest.CreateBody("title", "Labs", "for", "site", "kinds", "problem"))
 	from.WaitCommitted(t)
 	var export bytes.Buffer
@@ -39,7 +38,7 @@ func TestAnExportBringsEveryKindWhole(t *testing.T) {
 	linked := 0
 	err := from.Store().EachView(t.Context(), func(before *record.State) error {
 		links := record.LinksOf(before)
-		if linked += len(links); len(links) == 0 && before.ID.String() != made.ID && before.ID.String() != view.ID {
+		if linked += len(links); len(links) == 0 && before.ID.String() != problem.ID && before.ID.String() != view.ID {
 			return nil
 		}
 		after, err := into.Store().View(before.ID)
@@ -62,7 +61,7 @@ func TestAnExportBringsEveryKindWhole(t *testing.T) {
 	}
 }
 
-// Whatever list Holdfast wrote, an import knows what it lists and that all of it is here.
+// Importing any list that Holdfast exported detects its kind and finds nothing to change.
 func TestAnyListThatHoldfastWroteIsKnownAgain(t *testing.T) {
 	p := apptest.New(t, apptest.WithSample())
 	apptest.Post[api.RecordView](t, p, "/records/location", apptest.CreateBody("title", "Building 4"))
@@ -94,10 +93,10 @@ func TestAnyListThatHoldfastWroteIsKnownAgain(t *testing.T) {
 	}
 }
 
-// What one site wrote is brought into another that was just begun by the same person: the files come along, and nobody is there twice.
+// Importing a full export into a new site that the same person founded brings the attachments along and does not duplicate that person.
 func TestAnExportComesWhole(t *testing.T) {
 	from := apptest.New(t)
-	content := strings.Repeat("It prints blank pages. ", 30_000) // three pieces
+	content := strings.Repeat("It prints blank pages. ", 30_000) // three chunks
 	blob, size, err := from.Store().Blobs().Put(t.Context(), strings.NewReader(content))
 	if err != nil {
 		t.Fatal(err)
@@ -124,7 +123,7 @@ func TestAnExportComesWhole(t *testing.T) {
 		result.Create[identity.Person]+result.Create[identity.Site] > 0 {
 		t.Errorf("the import did %+v", result)
 	}
-	checkWhole(t, into, id, content)
+	assertTicketImported(t, into, id, content)
 	if state, err := into.Store().View(gone); err != nil || state == nil || !state.Archived {
 		t.Errorf("the archived ticket came as %v (%v)", state, err)
 	}
@@ -133,7 +132,7 @@ func TestAnExportComesWhole(t *testing.T) {
 	}
 }
 
-func checkWhole(t *testing.T, into *apptest.App, id record.ID, content string) {
+func assertTicketImported(t *testing.T, into *apptest.App, id record.ID, content string) {
 	t.Helper()
 	state, err := into.Store().View(id)
 	if err != nil || state == nil {

@@ -23,7 +23,8 @@ fields:
   - {key: follows, label: Follows, type: record, record: problem}
 `
 
-// A table becomes problems by what their kind says of itself, own fields included, and is the same when it comes again, as it was or as Holdfast wrote it.
+// A table is imported as problems, custom fields included, using only the kind's metadata. Importing it again changes nothing, whether
+// as the original or as exported.
 func TestATableOfAnyKindComesInAndGoesOut(t *testing.T) {
 	p := apptest.New(t)
 	edited, err := p.Services().Config.Edit(t.Context(), "fields/problem.yaml", problemFields, "")
@@ -36,16 +37,16 @@ func TestATableOfAnyKindComesInAndGoesOut(t *testing.T) {
 		"7;Scanner fails;Worn roller;Use the other one;Ben Low;High;Root cause analysis;=C-12;South lab;1.299,50 €;31.12.2025;1.200;ja;Lamp breaks",
 		"8;Lamp breaks;;;Ben Low;Low;new;;attic;;;;nein;",
 	}, "\n")
-	came := p.ImportTable(t, "problem", table, api.ImportCorrections{})
-	if came.Result == nil || came.Result.Create["problem"] != 2 || came.Result.Create["person"] != 1 || came.Result.Failed > 0 {
-		t.Fatalf("it did %+v %+v", came.Plan, came.Result)
+	imported := p.ImportTable(t, "problem", table, api.ImportCorrections{})
+	if imported.Result == nil || imported.Result.Create["problem"] != 2 || imported.Result.Create["person"] != 1 || imported.Result.Failed > 0 {
+		t.Fatalf("it did %+v %+v", imported.Plan, imported.Result)
 	}
-	if unknown := slices.IndexFunc(came.Table.Words, func(w api.ImportWord) bool { return w.Word == "attic" && !w.Known }); unknown < 0 {
-		t.Errorf("nobody says that there is no attic: %+v", came.Table.Words)
+	if unknown := slices.IndexFunc(imported.Table.Words, func(w api.ImportWord) bool { return w.Word == "attic" && !w.Known }); unknown < 0 {
+		t.Errorf("nobody says that there is no attic: %+v", imported.Table.Words)
 	}
 	var list api.RecordList
 	waittest.For(t, "the two imported problems", func() (any, bool) {
-		_, body := p.Fetch(t, "/records?kind=problem&filter=import:"+came.ID)
+		_, body := p.Fetch(t, "/records?kind=problem&filter=import:"+imported.ID)
 		return string(body), json.Unmarshal(body, &list) == nil && list.Total == 2
 	})
 	if named := list.Counts["import"]; len(named) != 1 || named[0].Label != "table.csv" {
@@ -95,7 +96,7 @@ func TestATableOfAnyKindComesInAndGoesOut(t *testing.T) {
 	if !strings.Contains(csv, ",'=C-12,") {
 		t.Errorf("a spreadsheet would reckon with %s", csv)
 	}
-	want[1][10] += " 00:00:00" // as workbooks keep days
+	want[1][10] += " 00:00:00" // workbooks store dates with a time
 	if _, got := p.ExportTable(t, query+"&format=xlsx"); !apptest.EqualRows(got, want) {
 		t.Errorf("as a workbook it went out as\n%q\nwant\n%q", got, want)
 	}
@@ -104,7 +105,7 @@ func TestATableOfAnyKindComesInAndGoesOut(t *testing.T) {
 	for name, again := range map[string]string{"the same list": table, "what Holdfast wrote": exported} {
 		kind := "problem"
 		if again != table {
-			kind = "" // its numbers tell
+			kind = "" // detected from the record numbers
 		}
 		if plan := p.ImportTable(t, kind, again, api.ImportCorrections{}); plan.Result != nil || plan.Plan.Skip != 2 || plan.Plan.Failed > 0 ||
 			len(plan.Plan.Kept) > 0 {
@@ -117,12 +118,12 @@ func TestATableOfAnyKindComesInAndGoesOut(t *testing.T) {
 	}
 }
 
-// In another site the records of a table keep the numbers that they had, and what the table knows of each other finds its place.
+// Records imported from another site can be found by their former numbers, and references between the rows are resolved.
 func TestATableOfProblemsMovesToAnotherSite(t *testing.T) {
 	p := apptest.New(t)
-	came := p.ImportDetected(t, "Number,Title,Duplicate of\nPRB-BER-00004,Slow mail,PRB-BER-00009\nPRB-BER-00009,Mail is slow,\nPRB-BER-00010,Noise,PRB-BER-00077\n")
-	if came.Result.Create["problem"] != 2 || came.Result.Failed != 1 || !strings.Contains(came.Result.Errors[0].Reason, "PRB-BER-00077") {
-		t.Fatalf("it did %+v", came.Result)
+	imported := p.ImportDetected(t, "Number,Title,Duplicate of\nPRB-BER-00004,Slow mail,PRB-BER-00009\nPRB-BER-00009,Mail is slow,\nPRB-BER-00010,Noise,PRB-BER-00077\n")
+	if imported.Result.Create["problem"] != 2 || imported.Result.Failed != 1 || !strings.Contains(imported.Result.Errors[0].Reason, "PRB-BER-00077") {
+		t.Fatalf("it did %+v", imported.Result)
 	}
 	var found api.SearchResult
 	waittest.For(t, "one hit for the former number", func() (any, bool) {

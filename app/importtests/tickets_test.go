@@ -12,7 +12,7 @@ import (
 	"holdfast/backend/core/waittest"
 )
 
-// A ticket that an export brings to another site gets a number of that site. People ask for the old one.
+// A ticket imported from another site gets a local number, but people still search for the old one.
 func TestTicketsOfAnotherSiteAreFoundByTheirOldNumbers(t *testing.T) {
 	p := apptest.New(t, apptest.WithSite(api.FirstSite{Name: "Berlin", Code: "BER", Person: "Ben", BerlinCalendar: true}))
 	line := `{"format":1,"kind":"incident","id":"c5e40cb8-21d5-4f7d-9e1a-000000000042","space":"site:LYO","created":{"at":"2026-03-01T08:00:00.000Z"},
@@ -34,15 +34,15 @@ func TestTicketsOfAnotherSiteAreFoundByTheirOldNumbers(t *testing.T) {
 	}
 }
 
-// Whoever imports a list opened none of its tickets.
+// The creator of an imported ticket is its requester, not the person who ran the import.
 func TestAnImportedTicketWasOpenedByItsCaller(t *testing.T) {
 	p := apptest.New(t)
-	running := p.Import(t, "Number,Subject,Caller\nINC7,Printer,Ben Low\nINC8,Scanner,\n").ID
+	importID := p.Import(t, "Number,Subject,Caller\nINC7,Printer,Ben Low\nINC8,Scanner,\n").ID
 	other := p.ReportIncident(t)
 	p.Settle(t)
-	var brought api.Page
-	if _, body := p.Fetch(t, "/tickets?view=all&import="+running); json.Unmarshal(body, &brought) != nil || brought.Total != 2 ||
-		slices.ContainsFunc(brought.Rows, func(row api.Row) bool { return row.ID == other.String() }) {
+	var imported api.Page
+	if _, body := p.Fetch(t, "/tickets?view=all&import="+importID); json.Unmarshal(body, &imported) != nil || imported.Total != 2 ||
+		slices.ContainsFunc(imported.Rows, func(row api.Row) bool { return row.ID == other.String() }) {
 		t.Errorf("the import is said to have brought %s", body)
 	}
 	if code, body := p.Fetch(t, "/tickets?import=c5e40cb8-21d5-4f7d-9e1a-000000000042"); code != http.StatusNotFound {
@@ -52,7 +52,7 @@ func TestAnImportedTicketWasOpenedByItsCaller(t *testing.T) {
 		var found api.SearchResult
 		waittest.For(t, "a hit for "+number, func() (any, bool) {
 			_, body := p.Fetch(t, "/search?kind=incident&q="+number)
-			// A provisional number that happens to begin with the same digit is found below it.
+			// A provisional number that happens to begin with the same digit ranks lower.
 			return string(body), json.Unmarshal(body, &found) == nil && len(found.Hits) > 0 && slices.Contains(found.Hits[0].Formerly, number)
 		})
 		var ticket api.RecordView

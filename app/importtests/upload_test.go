@@ -11,7 +11,7 @@ import (
 	"holdfast/backend/core/limit"
 )
 
-// The pieces of a file are taken without the checks that other bodies go through, so what may be wrong with one is looked at on its own.
+// Upload chunks bypass the validation that other request bodies get, so their own checks are tested here.
 func TestPiecesOfAFileAreBounded(t *testing.T) {
 	p := apptest.New(t)
 	x, err := p.Services().Exchange.Begin(t.Context(), api.ImportWish{As: "jsonl", Name: "tickets.jsonl", Size: 1 << 20})

@@ -88,15 +88,15 @@ func TestHalfAFileIsNeverAttached(t *testing.T) {
 	if left := apptest.Get[api.Attachments](t, p, "/records/"+id+"/attachments"); len(left.Attachments) != 0 {
 		t.Errorf("attached are %+v", left)
 	}
-	for name, wish := range map[string]map[string]any{
+	for name, request := range map[string]map[string]any{
 		"too large": {"name": "a", "size": limit.BlobBytesMax + 1},
 		"no size":   {"name": "a", "size": -1},
 	} {
-		if answer := p.Request(t, http.MethodPut, path+"/upload", wish); answer.Code < 400 || answer.Code >= 500 {
+		if answer := p.Request(t, http.MethodPut, path+"/upload", request); answer.Code < 400 || answer.Code >= 500 {
 			t.Errorf("%s gives %d %s", name, answer.Code, answer.Body)
 		}
 	}
-	// The generic way to change a record cannot make a file up.
+	// The generic edit route must not accept an attachment that was never uploaded.
 	made := map[string]any{
 		"changes": []any{map[string]any{"op": "append", "field": "attachments", "value": map[string]any{"name": "x", "blob": "y", "size": 3}}},
 	}
@@ -105,7 +105,7 @@ func TestHalfAFileIsNeverAttached(t *testing.T) {
 	}
 }
 
-// What a peer attached may be anything: nothing of it runs in the interface.
+// A peer can attach anything, so no attachment may be served in a form that a browser executes.
 func TestNothingAttachedRunsInTheInterface(t *testing.T) {
 	p := apptest.New(t)
 	id := p.ReportIncident(t).String()

@@ -52,7 +52,7 @@ func TestManyTicketsAreChangedAtOnceAndTakenBack(t *testing.T) {
 	p.CommitMutations(t, held, apptest.StatusMutation("new", "on_hold", record.Pair{Field: "hold_reason", Value: record.Text("Parts")}))
 	p.CommitMutations(t, closed, apptest.StatusMutation("new", "cancelled", record.Pair{Field: "cancel_reason", Value: record.Text("Twice")}))
 	p.Settle(t)
-	wish := map[string]any{
+	request := map[string]any{
 		"list":    map[string]any{"kind": []string{"incident"}, "view": "all"},
 		"changes": []map[string]any{{"op": "transition", "to": "in_progress"}, {"op": "add", "field": "tags", "value": "move"}},
 		"dry":     true,
@@ -70,16 +70,16 @@ func TestManyTicketsAreChangedAtOnceAndTakenBack(t *testing.T) {
 		return all
 	}
 	before := status()
-	plan := apptest.Post[api.ManyChanged](t, p, "/records/changes", wish)
+	plan := apptest.Post[api.ManyChanged](t, p, "/records/changes", request)
 	if plan.Changed != 3 || plan.Refused != 1 || len(plan.Reasons) != 1 || plan.Reasons[0].Records[0].ID != closed.String() || !maps.Equal(status(), before) {
 		t.Errorf("the preview says %+v, and the tickets are %v after it", plan, status())
 	}
-	delete(wish, "dry")
-	done := apptest.Post[api.ManyChanged](t, p, "/records/changes", wish)
+	delete(request, "dry")
+	done := apptest.Post[api.ManyChanged](t, p, "/records/changes", request)
 	if now := status(); done.Changed != 3 || now["in_progress"] != 3 || now["tagged"] != 3 {
 		t.Errorf("%+v made them %v", done, now)
 	}
-	if again := apptest.Post[api.ManyChanged](t, p, "/records/changes", wish); again.Changed != 0 || again.Same != 3 {
+	if again := apptest.Post[api.ManyChanged](t, p, "/records/changes", request); again.Changed != 0 || again.Same != 3 {
 		t.Errorf("the same once more says %+v", again)
 	}
 	p.WaitCommitted(t)

@@ -21,88 +21,88 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// clients makes records as a client does that knows nothing but what the API says of their kinds.
-type clients struct {
+// genericClient creates and edits records using only the metadata that the API publishes about their kinds.
+type genericClient struct {
 	kinds []api.KindDetail
-	made  map[string][2]string // two records of a kind, which fields of others name
+	pairs map[string][2]string // two ids per kind, for use as the values of reference fields
 }
 
-// particulars are values of fields that do not take any of their type.
-var particulars = map[string][2]string{
+// constrainedValues holds two valid values for each field that does not accept every value of its type.
+var constrainedValues = map[string][2]string{
 	governance.FieldRate:    {"0.3", "2"},
 	identity.FieldZone:      {"Europe/Paris", "Asia/Tokyo"},
 	finance.FieldRate:       {"0.9", "1,1"},
 	governance.FieldRecords: {"incident", "request"},
-	governance.FieldAwareAt: {"2026-03-10T12:00:00Z", "2026-03-11T12:00:00Z"}, // before anybody is told
+	governance.FieldAwareAt: {"2026-03-10T12:00:00Z", "2026-03-11T12:00:00Z"}, // before the breach is reported
 }
 
-// value gives one of two values that a field can hold.
-func (c *clients) value(t *testing.T, p *apptest.App, field api.FieldMeta, which int) any {
+// sampleValue returns one of two different valid values for a field; which is 0 or 1.
+func (c *genericClient) sampleValue(t *testing.T, p *apptest.App, field api.FieldMeta, which int) any {
 	t.Helper()
 	if len(field.Choices) > 0 {
 		return field.Choices[which%len(field.Choices)].Key
 	}
-	if both, particular := particulars[field.Name]; particular {
+	if both, particular := constrainedValues[field.Name]; particular {
 		return both[which]
 	}
 	switch record.Type(field.Type) {
 	case record.TypeText, record.TypeMarkdown, record.TypeChoice:
 		return []string{"one", "two"}[which]
 	case record.TypeRef:
-		return c.two(t, p, cmp.Or(field.Target, "incident"))[which]
+		return c.recordPair(t, p, cmp.Or(field.Target, "incident"))[which]
 	case record.TypeFlag:
 		return which == 0
 	case record.TypeInteger, record.TypeMoney:
 		return which + 1
-	case record.TypeInstant: // ahead: the leader ends what has expired, and would be a third party to the conflict
+	case record.TypeInstant: // in the future, or the leader would expire the record and add a third value to the conflict
 		return time.Now().UTC().Truncate(24*time.Hour).AddDate(0, 0, 30+which).Format(time.RFC3339)
 	}
 	return map[string]any{"text": []string{"one", "two"}[which]}
 }
 
-// change gives the mutations with which somebody changes a field who has seen no value of it.
-func (c *clients) change(t *testing.T, p *apptest.App, field api.FieldMeta, which int) []any {
+// blindEdit returns the operations that set a field as if none of its current values had been seen.
+func (c *genericClient) blindEdit(t *testing.T, p *apptest.App, field api.FieldMeta, which int) []any {
 	t.Helper()
-	change := map[string]any{"op": "set", "field": field.Name, "value": c.value(t, p, field, which), "seen": []string{}}
+	change := map[string]any{"op": "set", "field": field.Name, "value": c.sampleValue(t, p, field, which), "seen": []string{}}
 	if field.Rule == string(record.RuleText) {
 		change["op"], change["base"] = "text", ""
 	}
 	changes := []any{change}
-	if reason := reasons[field.Name]; reason != "" {
+	if reason := reasonFields[field.Name]; reason != "" {
 		changes = append(changes, map[string]any{"op": "set", "field": reason, "value": "The director asked for it.", "seen": []string{}})
 	}
 	return changes
 }
 
-// reasons are the fields that say why another one is set by hand.
-var reasons = map[string]string{trait.FieldPriority: trait.FieldPriorityReason, ticket.FieldDueSet: ticket.FieldDueReason}
+// reasonFields maps each field that can be overridden to the field that must say why.
+var reasonFields = map[string]string{trait.FieldPriority: trait.FieldPriorityReason, ticket.FieldDueSet: ticket.FieldDueReason}
 
-// two gives two records of a kind, and makes them where there are none.
-func (c *clients) two(t *testing.T, p *apptest.App, kind string) [2]string {
+// recordPair returns the ids of two records of a kind, creating them on first use.
+func (c *genericClient) recordPair(t *testing.T, p *apptest.App, kind string) [2]string {
 	t.Helper()
-	if both, done := c.made[kind]; done {
+	if both, done := c.pairs[kind]; done {
 		return both
 	}
-	c.made[kind] = [2]string{} // for kinds that name each other
-	c.made[kind] = [2]string{c.make(t, p, kind, 0), c.make(t, p, kind, 1)}
-	return c.made[kind]
+	c.pairs[kind] = [2]string{} // stops the recursion for kinds that refer to each other
+	c.pairs[kind] = [2]string{c.create(t, p, kind, 0), c.create(t, p, kind, 1)}
+	return c.pairs[kind]
 }
 
-// make makes a record with what its kind asks for, and gives its id.
-func (c *clients) make(t *testing.T, p *apptest.App, name string, which int) string {
+// create creates a record with the fields that its kind requires, and returns its id.
+func (c *genericClient) create(t *testing.T, p *apptest.App, name string, which int) string {
 	t.Helper()
 	at := slices.IndexFunc(c.kinds, func(k api.KindDetail) bool { return k.Name == name })
 	kind := c.kinds[at]
 	fields := map[string]any{}
 	for _, field := range kind.Fields {
 		if slices.Contains(kind.Asked, field.Name) {
-			fields[field.Name] = c.value(t, p, field, which)
+			fields[field.Name] = c.sampleValue(t, p, field, which)
 		}
 	}
 	return apptest.Post[api.RecordView](t, p, "/records/"+name, map[string]any{"fields": fields}).ID
 }
 
-// conflictsOf gives what the review shows of a record, by field.
+// conflictsOf returns the open conflicts of a record, by field.
 func conflictsOf(t *testing.T, p *apptest.App, id record.ID) map[string]api.ConflictView {
 	t.Helper()
 	found := map[string]api.ConflictView{}
@@ -114,27 +114,27 @@ func conflictsOf(t *testing.T, p *apptest.App, id record.ID) map[string]api.Conf
 	return found
 }
 
-// contending are the rules by which a field keeps the values of people who did not see each other's.
-var contending = []record.Rule{record.RuleRegister, record.RuleText, record.RuleUnique}
+// conflictingRules are the merge rules under which concurrent edits of a field cause a conflict.
+var conflictingRules = []record.Rule{record.RuleRegister, record.RuleText, record.RuleUnique}
 
-// Whatever counts as a conflict on a record is shown among the decisions, and can be settled there: in every kind and field that two people can change at once.
+// For every kind and every field that two people can edit concurrently, a conflict is listed for review and can be resolved there.
 func TestEveryConflictIsShownAndCanBeSettled(t *testing.T) {
 	p := apptest.New(t)
-	c := &clients{kinds: apptest.Get[api.KindList](t, p, "/kinds").Kinds, made: map[string][2]string{}}
+	c := &genericClient{kinds: apptest.Get[api.KindList](t, p, "/kinds").Kinds, pairs: map[string][2]string{}}
 	for _, kind := range c.kinds {
 		if !kind.May.Create {
 			t.Logf("%s: nobody makes one", kind.Name)
 			continue
 		}
-		id := record.ID(uuid.MustParse(c.make(t, p, kind.Name, 0)))
+		id := record.ID(uuid.MustParse(c.create(t, p, kind.Name, 0)))
 		refused := map[string]string{}
 		for _, field := range kind.Fields {
 			from := c
 			if field.Name == "includes" { // a step cannot include the plans that it belongs to
-				from = &clients{kinds: c.kinds, made: map[string][2]string{}}
+				from = &genericClient{kinds: c.kinds, pairs: map[string][2]string{}}
 			}
 			for which := range 2 {
-				change := map[string]any{"changes": from.change(t, p, field, which)}
+				change := map[string]any{"changes": from.blindEdit(t, p, field, which)}
 				if answer := p.Request(t, http.MethodPost, "/records/"+id.String()+"/changes", change); answer.Code != http.StatusOK {
 					refused[field.Name] = answer.Body.String()
 				}
@@ -149,11 +149,12 @@ func TestEveryConflictIsShownAndCanBeSettled(t *testing.T) {
 		for _, field := range kind.Fields {
 			held := state.Fields[field.Name]
 			if kind.Name == governance.KindGrant && slices.Contains([]string{governance.FieldHolder, governance.FieldRight}, field.Name) {
-				apptest.AssertContains(t, refused[field.Name], "stays as it was requested") // nobody can change these, so no two can
+				// these fields are immutable, so they cannot conflict
+				apptest.AssertContains(t, refused[field.Name], "stays as it was requested")
 				continue
 			}
 			if len(held.Conflicts()) == 0 {
-				if !field.ReadOnly && slices.Contains(contending, record.Rule(field.Rule)) {
+				if !field.ReadOnly && slices.Contains(conflictingRules, record.Rule(field.Rule)) {
 					t.Errorf("%s: the test brings no conflict about in %s: %.300s", kind.Name, field.Name, refused[field.Name])
 				}
 				continue
@@ -179,7 +180,7 @@ func TestEveryConflictIsShownAndCanBeSettled(t *testing.T) {
 	}
 }
 
-// One archives a ticket that another goes on with, neither knowing of the other.
+// One person archives a ticket offline while another edits it.
 func TestAnArchivedTicketThatOthersChangedIsSettled(t *testing.T) {
 	p := apptest.New(t, apptest.Joinable())
 	q := p.AddDesktop(t, "Ben")
@@ -214,11 +215,11 @@ func TestAnArchivedTicketThatOthersChangedIsSettled(t *testing.T) {
 	}
 }
 
-// Somebody answers what a change risks, one question after the other: nobody else has a say in it.
+// Answering the risk questions of a change one after the other must not cause a conflict.
 func TestAnswersAboutARiskAreNoConflict(t *testing.T) {
 	p := apptest.New(t)
-	c := &clients{kinds: apptest.Get[api.KindList](t, p, "/kinds").Kinds, made: map[string][2]string{}}
-	id := c.make(t, p, "change", 0)
+	c := &genericClient{kinds: apptest.Get[api.KindList](t, p, "/kinds").Kinds, pairs: map[string][2]string{}}
+	id := c.create(t, p, "change", 0)
 	risk := apptest.Get[changeapi.RiskView](t, p, "/changes/"+id+"/risk")
 	for _, question := range risk.Questions {
 		risk = apptest.Post[changeapi.RiskView](t, p, "/changes/"+id+"/risk", map[string]any{"answers": map[string]int{question.Key: 1}})

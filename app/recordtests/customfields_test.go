@@ -10,13 +10,14 @@ import (
 	"holdfast/backend/core/waittest"
 )
 
-const ownFields = `kinds: [incident]
+const customFieldsFile = `kinds: [incident]
 fields:
   - {key: floor, label: Floor, type: choice, required: true, choices: [{key: cellar, label: Cellar}, {key: roof, label: Roof}], shown_when: {category: [hardware]}}
   - {key: rack_note, label: Note on the rack, type: text}
 `
 
-// A field that the organisation adds is listed, filtered, searched and checked like a built-in one, without a restart; its values outlive its definition.
+// A custom field is listed, filtered, searched and validated like a built-in one, without a restart. Its values survive the removal of
+// its definition.
 func TestAFieldOfOnesOwn(t *testing.T) {
 	p := apptest.New(t)
 	me := p.Actor().Person.String()
@@ -29,7 +30,7 @@ func TestAFieldOfOnesOwn(t *testing.T) {
 		}
 		p.Publish(t)
 	}
-	define(ownFields)
+	define(customFieldsFile)
 	list := func(filter string) api.RecordList {
 		return apptest.Get[api.RecordList](t, p, "/records?kind=incident"+filter)
 	}
@@ -39,10 +40,10 @@ func TestAFieldOfOnesOwn(t *testing.T) {
 	if status := p.Request(t, http.MethodPost, "/records/incident", apptest.CreateBody("title", "Hot", "caller", me, "channel", "phone", "category", "hardware")).Code; status/100 == 2 {
 		t.Error("made without the field that its category asks for")
 	}
-	made := apptest.Post[api.RecordView](t, p, "/records/incident",
+	created := apptest.Post[api.RecordView](t, p, "/records/incident",
 		apptest.CreateBody("title", "Hot", "caller", me, "channel", "phone", "category", "hardware", "floor", "cellar", "rack_note", "Behind the boiler"))
 	waittest.True(t, "the number of incidents in the cellar", func() bool { return list("&filter=floor:Cellar").Total == 1 })
-	if found := list("&filter=own_floor:cellar").Records; len(found) != 1 || found[0].ID != made.ID || found[0].Words["own_floor"] != "Cellar" {
+	if found := list("&filter=own_floor:cellar").Records; len(found) != 1 || found[0].ID != created.ID || found[0].Words["own_floor"] != "Cellar" {
 		t.Errorf("found %+v", found)
 	}
 	waittest.Equal(t, "the number of search hits", 1, func() int {
@@ -57,17 +58,17 @@ func TestAFieldOfOnesOwn(t *testing.T) {
 
 	define("kinds: [incident]\nfields: []\n")
 	waittest.True(t, "the custom field to leave the list", func() bool { return !listed() })
-	if apptest.Get[api.RecordView](t, p, "/records/"+made.ID).Newer {
+	if apptest.Get[api.RecordView](t, p, "/records/"+created.ID).Newer {
 		t.Error("what a removed field held is taken for a newer version's")
 	}
-	define(ownFields)
+	define(customFieldsFile)
 	waittest.True(t, "the custom field to be listed again", listed)
 	if list("&filter=floor:Cellar").Total != 1 {
 		t.Error("what the field held is gone")
 	}
 }
 
-// Whoever writes a new record of any kind can begin with a template of the organisation.
+// Templates can be configured for records of any kind.
 func TestTemplatesOfAnyKind(t *testing.T) {
 	p := apptest.New(t)
 	const file = "templates/kinds/vpn.yaml"

@@ -11,7 +11,7 @@ import (
 	"holdfast/backend/core/waittest"
 )
 
-// The board names who has an asset, and a new link with a ticket begins as what problems mostly are to them.
+// A board card shows the user of an asset, and a link from a problem to an incident defaults to "causes".
 func TestCardsAndLinksSayWhatTheirKindMeans(t *testing.T) {
 	p := apptest.New(t)
 	me := p.Actor().Person.String()
@@ -39,7 +39,7 @@ func TestCardsAndLinksSayWhatTheirKindMeans(t *testing.T) {
 	}
 }
 
-// Whoever writes what nobody can choose hears it as their own mistake, with what there is.
+// An invalid choice is a client error whose message lists the valid choices.
 func TestAWrongChoiceIsRefusedWithWhatIsAllowed(t *testing.T) {
 	p := apptest.New(t)
 	wrong := apptest.CreateBody("title", "Pump", "impact", "medium")

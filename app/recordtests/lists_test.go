@@ -50,7 +50,7 @@ func TestRecordsAreCutByDatesGroupedAndPutOnBoardsAndCalendars(t *testing.T) {
 
 	kinds := apptest.Get[api.KindList](t, p, "/kinds")
 	for _, kind := range kinds.Kinds {
-		if promised := kind.Name == "incident" || kind.Name == "request"; slices.Contains(kind.Dates, "due") != promised {
+		if hasSLA := kind.Name == "incident" || kind.Name == "request"; slices.Contains(kind.Dates, "due") != hasSLA {
 			t.Errorf("%s has the dates %v", kind.Name, kind.Dates)
 		}
 	}

@@ -13,42 +13,42 @@ import (
 	"holdfast/app/apptest"
 )
 
-// shape is as much of a JSON schema as the API's description uses for answers.
-type shape struct {
-	Ref        string           `json:"$ref"`
-	Type       any              `json:"type"`
-	Required   []string         `json:"required"`
-	Properties map[string]shape `json:"properties"`
-	Items      *shape           `json:"items"`
-	Enum       []any            `json:"enum"`
-	AnyOf      []shape          `json:"anyOf"`
-	Others     json.RawMessage  `json:"additionalProperties"`
+// jsonSchema is the subset of JSON Schema that the OpenAPI description uses for responses.
+type jsonSchema struct {
+	Ref        string                `json:"$ref"`
+	Type       any                   `json:"type"`
+	Required   []string              `json:"required"`
+	Properties map[string]jsonSchema `json:"properties"`
+	Items      *jsonSchema           `json:"items"`
+	Enum       []any                 `json:"enum"`
+	AnyOf      []jsonSchema          `json:"anyOf"`
+	Others     json.RawMessage       `json:"additionalProperties"`
 }
 
-// described is the API's description of itself.
-type described struct {
+// openAPIDocument is the part of the OpenAPI description that the test checks responses against.
+type openAPIDocument struct {
 	Paths map[string]map[string]struct {
 		Responses map[string]struct {
-			Content map[string]struct{ Schema shape }
+			Content map[string]struct{ Schema jsonSchema }
 		}
 	}
-	Components struct{ Schemas map[string]shape }
+	Components struct{ Schemas map[string]jsonSchema }
 }
 
-// differs tells where a value is not what its schema says; "" nowhere.
-func (d *described) differs(at string, s *shape, value any) string {
+// validate describes the first place where a value violates its schema. It returns "" if there is none.
+func (d *openAPIDocument) validate(at string, s *jsonSchema, value any) string {
 	if s.Ref != "" {
 		named := d.Components.Schemas[s.Ref[strings.LastIndex(s.Ref, "/")+1:]]
-		return d.differs(at, &named, value)
+		return d.validate(at, &named, value)
 	}
 	if len(s.AnyOf) > 0 {
-		wrong := ""
+		violation := ""
 		for i := range s.AnyOf {
-			if wrong = d.differs(at, &s.AnyOf[i], value); wrong == "" {
+			if violation = d.validate(at, &s.AnyOf[i], value); violation == "" {
 				break
 			}
 		}
-		return wrong
+		return violation
 	}
 	kinds := []any{s.Type}
 	if several, ok := s.Type.([]any); ok {
@@ -64,18 +64,18 @@ func (d *described) differs(at string, s *shape, value any) string {
 	case []any:
 		for i := range value {
 			if s.Items != nil {
-				if wrong := d.differs(fmt.Sprintf("%s[%d]", at, i), s.Items, value[i]); wrong != "" {
-					return wrong
+				if violation := d.validate(fmt.Sprintf("%s[%d]", at, i), s.Items, value[i]); violation != "" {
+					return violation
 				}
 			}
 		}
 	case map[string]any:
-		return d.differsWithin(at, s, value)
+		return d.validateObject(at, s, value)
 	}
 	return ""
 }
 
-func (d *described) differsWithin(at string, s *shape, value map[string]any) string {
+func (d *openAPIDocument) validateObject(at string, s *jsonSchema, value map[string]any) string {
 	for _, name := range s.Required {
 		if _, there := value[name]; !there {
 			return at + " lacks " + name
@@ -86,8 +86,8 @@ func (d *described) differsWithin(at string, s *shape, value map[string]any) str
 		if !known && string(s.Others) == "false" {
 			return at + " has " + name + ", which nobody described"
 		}
-		if wrong := d.differs(at+"."+name, &own, part); known && wrong != "" {
-			return wrong
+		if violation := d.validate(at+"."+name, &own, part); known && violation != "" {
+			return violation
 		}
 	}
 	return ""
@@ -112,15 +112,15 @@ func jsonType(value any) string {
 	return "object"
 }
 
-// unlike holds an answer against what the description says of it, by its status and type; "" where they agree.
-func (d *described) unlike(method, path string, answer *httptest.ResponseRecorder) string {
+// validateResponse checks a response against the schema for its status and media type. It returns "" if they match.
+func (d *openAPIDocument) validateResponse(method, path string, answer *httptest.ResponseRecorder) string {
 	responses := d.Paths[api.Base+path][strings.ToLower(method)].Responses
-	said, known := responses[fmt.Sprint(answer.Code)]
+	documented, known := responses[fmt.Sprint(answer.Code)]
 	if !known {
-		said = responses["default"]
+		documented = responses["default"]
 	}
 	media, _, _ := strings.Cut(answer.Header().Get("Content-Type"), ";")
-	content, known := said.Content[media]
+	content, known := documented.Content[media]
 	if !known {
 		return fmt.Sprintf("status %d with %s is not described", answer.Code, media)
 	}
@@ -131,10 +131,10 @@ func (d *described) unlike(method, path string, answer *httptest.ResponseRecorde
 	if err := json.Unmarshal(answer.Body.Bytes(), &value); err != nil {
 		return err.Error()
 	}
-	return d.differs("the answer", &content.Schema, value)
+	return d.validate("the answer", &content.Schema, value)
 }
 
-// Scripts are written by the description, so answers are what it says: good ones and errors.
+// Scripts are written against the OpenAPI description, so both successful responses and errors must match it.
 func TestAnswersAreAsTheyAreDescribed(t *testing.T) {
 	p := apptest.New(t)
 	id := p.ReportIncident(t).String()
@@ -146,7 +146,7 @@ func TestAnswersAreAsTheyAreDescribed(t *testing.T) {
 		handler.ServeHTTP(answer, request)
 		return answer
 	}
-	var d described
+	var d openAPIDocument
 	if err := json.Unmarshal(call(http.MethodGet, "/openapi.json", "").Body.Bytes(), &d); err != nil {
 		t.Fatal(err)
 	}
@@ -170,17 +170,17 @@ func TestAnswersAreAsTheyAreDescribed(t *testing.T) {
 			t.Errorf("%s %s answers %d, want %d: %.200s", c.method, c.path, answer.Code, c.status, answer.Body)
 			continue
 		}
-		if wrong := d.unlike(c.method, c.described, answer); wrong != "" {
-			t.Errorf("%s %s: %s", c.method, c.path, wrong)
+		if violation := d.validateResponse(c.method, c.described, answer); violation != "" {
+			t.Errorf("%s %s: %s", c.method, c.path, violation)
 		}
 	}
 	for path, operations := range d.Paths {
 		path = strings.TrimPrefix(path, api.Base)
-		if _, reads := operations["get"]; !reads || strings.Contains(path, "{") || path == "/events" { // the events never end
+		if _, reads := operations["get"]; !reads || strings.Contains(path, "{") || path == "/events" { // the event stream never ends
 			continue
 		}
-		if wrong := d.unlike(http.MethodGet, path, call(http.MethodGet, path, "")); wrong != "" {
-			t.Errorf("GET %s: %s", path, wrong)
+		if violation := d.validateResponse(http.MethodGet, path, call(http.MethodGet, path, "")); violation != "" {
+			t.Errorf("GET %s: %s", path, violation)
 		}
 	}
 }

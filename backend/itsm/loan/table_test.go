@@ -10,7 +10,7 @@ import (
 	"holdfast/app/apptest"
 )
 
-// A kind that is nothing but a definition comes in as a table and goes out as one.
+// A kind that consists only of its definition can be imported and exported as a table.
 func TestATableOfLoansNeedsNoLineOfCode(t *testing.T) {
 	p := apptest.New(t)
 	table := strings.Join([]string{
@@ -20,8 +20,8 @@ func TestATableOfLoansNeedsNoLineOfCode(t *testing.T) {
 	}, "\n")
 	corrections := api.ImportCorrections{Key: new(string)}
 	*corrections.Key = "Loan no"
-	if came := p.ImportTable(t, "loan", table, corrections); came.Result == nil || came.Result.Create["loan"] != 2 || came.Result.Failed > 0 {
-		t.Fatalf("it did %+v", came.Plan)
+	if imported := p.ImportTable(t, "loan", table, corrections); imported.Result == nil || imported.Result.Create["loan"] != 2 || imported.Result.Failed > 0 {
+		t.Fatalf("it did %+v", imported.Plan)
 	}
 	want := [][]string{
 		{"Number", "Title", "Borrower", "Back on", "Deposit", "Status", "Tags", "Former numbers", "Closed at", "Created"},

@@ -15,7 +15,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-func assetFile(t *testing.T, name string) string {
+func readTestdata(t *testing.T, name string) string {
 	t.Helper()
 	raw, err := os.ReadFile(filepath.Join("testdata", name))
 	if err != nil {
@@ -24,8 +24,8 @@ func assetFile(t *testing.T, name string) string {
 	return string(raw)
 }
 
-// assets gives the values of all assets by name, as people read them.
-func assets(t *testing.T, p *apptest.App, filter string) map[string]map[string]string {
+// listAssets returns the display values of the assets that match a filter, by asset name.
+func listAssets(t *testing.T, p *apptest.App, filter string) map[string]map[string]string {
 	t.Helper()
 	var list api.RecordList
 	_, body := p.Fetch(t, "/records?kind=asset&view=all&limit=200"+filter)
@@ -42,28 +42,28 @@ func assets(t *testing.T, p *apptest.App, filter string) map[string]map[string]s
 	return all
 }
 
-// Lists of Snipe-IT and GLPI come in without a mapping, and the second brings the first up to date.
+// Exports from Snipe-IT and GLPI are imported without a mapping, and the second updates the assets of the first.
 func TestAssetsComeInFromOtherTools(t *testing.T) {
 	p := apptest.New(t)
-	snipe, glpi := assetFile(t, "snipe-it.csv"), assetFile(t, "glpi-computers.csv")
+	snipe, glpi := readTestdata(t, "snipe-it.csv"), readTestdata(t, "glpi-computers.csv")
 
-	came := p.ImportDetected(t, snipe)
-	if came.Result == nil || came.Result.Create["asset"] != 13 || came.Result.Create["person"] != 5 || came.Result.Failed != 2 {
-		t.Fatalf("it did %+v %+v", came.Plan, came.Result)
+	imported := p.ImportDetected(t, snipe)
+	if imported.Result == nil || imported.Result.Create["asset"] != 13 || imported.Result.Create["person"] != 5 || imported.Result.Failed != 2 {
+		t.Fatalf("it did %+v %+v", imported.Plan, imported.Result)
 	}
 	for i, want := range []string{`"HF7K2M2", as line 3 does`, `"13/2/26", which is no date`} {
-		if reason := came.Result.Errors[i].Reason; !strings.Contains(reason, want) {
-			t.Errorf("line %d: %s", came.Result.Errors[i].Line, reason)
+		if reason := imported.Result.Errors[i].Reason; !strings.Contains(reason, want) {
+			t.Errorf("line %d: %s", imported.Result.Errors[i].Line, reason)
 		}
 	}
-	for _, word := range came.Table.Words {
+	for _, word := range imported.Table.Words {
 		if !word.Known {
 			t.Errorf("nobody knows what %s %q is", word.Field, word.Word)
 		}
 	}
 	var here map[string]map[string]string
 	waittest.Equal(t, "the number of assets", 13, func() int {
-		here = assets(t, p, "")
+		here = listAssets(t, p, "")
 		return len(here)
 	})
 	for name, want := range map[string]map[string]string{
@@ -83,10 +83,10 @@ func TestAssetsComeInFromOtherTools(t *testing.T) {
 			}
 		}
 	}
-	if lent, placed := len(assets(t, p, "&filter=status:in_use")), len(assets(t, p, "&filter=status:in_use&filter=user:-")); lent != 10 || placed != 5 {
+	if lent, placed := len(listAssets(t, p, "&filter=status:in_use")), len(listAssets(t, p, "&filter=status:in_use&filter=user:-")); lent != 10 || placed != 5 {
 		t.Errorf("%d are in use, %d of them by nobody", lent, placed)
 	}
-	notes := strings.Join(saidOf(t, p, "ber-nb-004", "Phone Lena", "Tablet pump room"), "|")
+	notes := strings.Join(assetNotes(t, p, "ber-nb-004", "Phone Lena", "Tablet pump room"), "|")
 	if notes != "Screen cracked.\nSent to Kestrel on 1 December|+49 30 5550 0188|=rugged case, drop tested" {
 		t.Errorf("the notes are %q", notes)
 	}
@@ -94,12 +94,12 @@ func TestAssetsComeInFromOtherTools(t *testing.T) {
 		t.Errorf("the same list would do %+v, kept %v", again.Plan, again.Plan.Kept)
 	}
 
-	came = p.ImportDetected(t, glpi)
-	if came.Result == nil || came.Result.Change != 7 || came.Result.Create["asset"] != 8 || came.Result.Failed > 0 {
-		t.Fatalf("it did %+v %+v", came.Plan, came.Result)
+	imported = p.ImportDetected(t, glpi)
+	if imported.Result == nil || imported.Result.Change != 7 || imported.Result.Create["asset"] != 8 || imported.Result.Failed > 0 {
+		t.Fatalf("it did %+v %+v", imported.Plan, imported.Result)
 	}
 	waittest.Equal(t, "the number of assets", 21, func() int {
-		here = assets(t, p, "")
+		here = listAssets(t, p, "")
 		return len(here)
 	})
 	for name, want := range map[string]map[string]string{
@@ -122,14 +122,14 @@ func TestAssetsComeInFromOtherTools(t *testing.T) {
 	}
 }
 
-// saidOf gives what is said on assets, by their names.
-func saidOf(t *testing.T, p *apptest.App, names ...string) []string {
+// assetNotes returns the concatenated notes of each named asset.
+func assetNotes(t *testing.T, p *apptest.App, names ...string) []string {
 	t.Helper()
-	said := make([]string, len(names))
+	texts := make([]string, len(names))
 	err := p.Store().EachView(t.Context(), func(state *record.State) error {
 		if at := slices.Index(names, state.Shown("name").AsText()); at >= 0 {
 			for _, item := range state.Fields["notes"].Items {
-				said[at] += item.Value.AsNamed()["text"].AsText()
+				texts[at] += item.Value.AsNamed()["text"].AsText()
 			}
 		}
 		return nil
@@ -137,18 +137,18 @@ func saidOf(t *testing.T, p *apptest.App, names ...string) []string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return said
+	return texts
 }
 
 func TestAListOfSnipeITWithoutSerialNumbersComesIn(t *testing.T) {
 	p := apptest.New(t)
-	came := p.ImportDetected(t, assetFile(t, "snipe-it-list.csv"))
-	if came.Result == nil || came.Result.Create["asset"] != 10 || came.Result.Create["person"] != 1 || came.Result.Failed > 0 {
-		t.Fatalf("it did %+v %+v", came.Plan, came.Result)
+	imported := p.ImportDetected(t, readTestdata(t, "snipe-it-list.csv"))
+	if imported.Result == nil || imported.Result.Create["asset"] != 10 || imported.Result.Create["person"] != 1 || imported.Result.Failed > 0 {
+		t.Fatalf("it did %+v %+v", imported.Plan, imported.Result)
 	}
 	var here map[string]map[string]string
 	waittest.Equal(t, "the number of assets", 10, func() int {
-		here = assets(t, p, "")
+		here = listAssets(t, p, "")
 		return len(here)
 	})
 	if last := here["LT-009"]; last["user"] != "Tom Baker" || last["purchased_at"] != "2025-10-23T00:00:00Z" || last["price"] != "1299.00" || last["status"] != "In use" {
@@ -156,7 +156,7 @@ func TestAListOfSnipeITWithoutSerialNumbersComesIn(t *testing.T) {
 	}
 }
 
-// An asset goes through its life with a reason where one is asked for, and hangs together with others as its class allows.
+// An asset's workflow asks for a reason where required, and its class limits which links it can have.
 func TestAnAssetLivesAndHangsTogetherWithOthers(t *testing.T) {
 	p := apptest.New(t)
 	post := func(path string, in any) api.RecordView {
@@ -182,11 +182,11 @@ func TestAnAssetLivesAndHangsTogetherWithOthers(t *testing.T) {
 	if code := step("in_stock", "in_repair", map[string]any{"status_reason": "Hinge broken"}); code/100 != 2 {
 		t.Fatalf("it cannot be repaired: %d", code)
 	}
-	if reason := assets(t, p, "")["lyo-nb-020"]["status_reason"]; reason != "Hinge broken" {
+	if reason := listAssets(t, p, "")["lyo-nb-020"]["status_reason"]; reason != "Hinge broken" {
 		t.Errorf("it is being repaired because of %q", reason)
 	}
 	step("in_repair", "in_use", nil)
-	if now := assets(t, p, "")["lyo-nb-020"]; now["status"] != "In use" || now["status_reason"] != "" {
+	if now := listAssets(t, p, "")["lyo-nb-020"]; now["status"] != "In use" || now["status_reason"] != "" {
 		t.Errorf("after the repair it is %v", now)
 	}
 

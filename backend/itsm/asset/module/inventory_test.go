@@ -24,8 +24,8 @@ import (
 	"holdfast/backend/itsm/asset"
 )
 
-// inventoryOf is what an agent tells of a laptop with a screen.
-func inventoryOf(name, model string, programs ...string) []byte {
+// laptopInventory returns the report of an inventory agent for a laptop with one screen.
+func laptopInventory(name, model string, programs ...string) []byte {
 	var software []map[string]string
 	for _, program := range programs {
 		software = append(software, map[string]string{"name": program})
@@ -35,7 +35,7 @@ func inventoryOf(name, model string, programs ...string) []byte {
 		"bios": {"ssn": "SN-%[1]s", "smodel": %[2]q}, "monitors": [{"serial": "M-%[1]s"}], "antivirus": [{"enabled": true}], "softwares": %[3]s}}`, name, model, listed)
 }
 
-func assetCalled(t *testing.T, p *apptest.App, name string) *record.State {
+func assetNamed(t *testing.T, p *apptest.App, name string) *record.State {
 	t.Helper()
 	p.WaitCommitted(t)
 	p.AwaitLists(t.Context())
@@ -65,25 +65,25 @@ func TestPostedInventoriesKeepADeviceUpToDateAndWhatPeopleWrote(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer answer.Body.Close()
-		if said, _ := io.ReadAll(answer.Body); answer.StatusCode != want {
-			t.Fatalf("%d %s, want %d", answer.StatusCode, said, want)
+		if body, _ := io.ReadAll(answer.Body); answer.StatusCode != want {
+			t.Fatalf("%d %s, want %d", answer.StatusCode, body, want)
 		}
 	}
-	post(strings.TrimSuffix(addresses["other"], "other")+"inventory", inventoryOf("nb-1", "Book"), http.StatusNotFound)
+	post(strings.TrimSuffix(addresses["other"], "other")+"inventory", laptopInventory("nb-1", "Book"), http.StatusNotFound)
 	post(address, []byte("<REQUEST><QUERY>PROLOG</QUERY></REQUEST>"), http.StatusOK)
 	post(address, []byte(`{"action": "contact", "deviceid": "agent"}`), http.StatusOK)
 	post(address, []byte("<REQUEST><QUERY>INVENTORY</QUERY></REQUEST>"), http.StatusBadRequest)
-	post(address, inventoryOf("nb-1", "Book", "Editor", "Game", "Zip"), http.StatusOK)
+	post(address, laptopInventory("nb-1", "Book", "Editor", "Game", "Zip"), http.StatusOK)
 	text := func(name string) string { return asset.Program{Name: name}.Text() }
-	apptest.Post[api.RecordView](t, p, "/records/"+assetCalled(t, p, "nb-1").ID.String()+"/changes", map[string]any{"changes": []map[string]any{
+	apptest.Post[api.RecordView](t, p, "/records/"+assetNamed(t, p, "nb-1").ID.String()+"/changes", map[string]any{"changes": []map[string]any{
 		{"op": "set", "field": "model", "value": "Book, repaired"},
 		{"op": "add", "field": "software", "value": text("Portable")},
 		{"op": "remove", "field": "software", "value": text("Game")},
 	}})
 
-	later := inventoryOf("nb-1", "Book", "Editor", "Game", "Mail")
+	later := laptopInventory("nb-1", "Book", "Editor", "Game", "Mail")
 	post(address, later, http.StatusOK)
-	laptop := assetCalled(t, p, "nb-1")
+	laptop := assetNamed(t, p, "nb-1")
 	var programs []string
 	for _, element := range laptop.Fields[asset.FieldSoftware].Elements {
 		programs = append(programs, element.Value.AsText())
@@ -95,11 +95,11 @@ func TestPostedInventoriesKeepADeviceUpToDateAndWhatPeopleWrote(t *testing.T) {
 	if !laptop.Shown("own_virus_guard_current").Equal(record.Flag(false)) {
 		t.Error("nothing says that its virus definitions are old")
 	}
-	if note := saidOf(t, p, "nb-1")[0]; !strings.HasSuffix(note, "- Model: Book\n- Installed software") {
+	if note := assetNotes(t, p, "nb-1")[0]; !strings.HasSuffix(note, "- Model: Book\n- Installed software") {
 		t.Errorf("of what differs it says %q", note)
 	}
 	post(address, later, http.StatusOK)
-	if again := assetCalled(t, p, "nb-1"); again.Changed != laptop.Changed {
+	if again := assetNamed(t, p, "nb-1"); again.Changed != laptop.Changed {
 		t.Error("the same inventory changed it again")
 	}
 }
@@ -122,17 +122,17 @@ func TestDroppedInventoriesComeInByThemselves(t *testing.T) {
 	for i := range packages {
 		packages[i] = fmt.Sprint("lib", i)
 	}
-	whole := inventoryOf("nb-1", "Book", packages...)
+	whole := laptopInventory("nb-1", "Book", packages...)
 	drop("nb-1.json", whole[:100])
 	drop("nb-1.json", whole)
 	drop("old.xml", []byte("<REQUEST/>"))
 	drop("letter.txt", []byte("not meant for Holdfast"))
 
-	laptop := assetCalled(t, p, "nb-1")
+	laptop := assetNamed(t, p, "nb-1")
 	if got := len(laptop.Fields[asset.FieldSoftware].Elements); got != len(packages) {
 		t.Errorf("it has %d of %d programs", got, len(packages))
 	}
-	if assetCalled(t, p, "Screen M-nb-1").Shown(asset.FieldParent).AsRef() != laptop.ID {
+	if assetNamed(t, p, "Screen M-nb-1").Shown(asset.FieldParent).AsRef() != laptop.ID {
 		t.Error("the screen is not part of it")
 	}
 	if away, _ := fs.Glob(os.DirFS(path), "*/*"); !slices.Equal(away, []string{"done/nb-1.json", "refused/old.xml", "refused/old.xml.txt"}) {
@@ -144,18 +144,18 @@ func TestWhatADeviceWasWrittenDownWithStays(t *testing.T) {
 	p := apptest.New(t)
 	p.Create(t, "asset", map[string]any{"name": "Front desk", "class": "laptop", "serial": "SN-nb-1"})
 	for _, model := range []string{"Book", "Book 2"} {
-		told, _ := inventory.Read(inventoryOf("nb-1", model))
-		if err := p.TakeInventories(t.Context(), told)[0]; err != nil {
+		report, _ := inventory.Read(laptopInventory("nb-1", model))
+		if err := p.TakeInventories(t.Context(), report)[0]; err != nil {
 			t.Fatal(err)
 		}
-		if got := assetCalled(t, p, "Front desk").Shown("model").AsText(); got != model {
+		if got := assetNamed(t, p, "Front desk").Shown("model").AsText(); got != model {
 			t.Errorf("its model is %q, want %q", got, model)
 		}
 	}
-	if note := saidOf(t, p, "Front desk")[0]; strings.Count(note, "- Name: nb-1") != 1 {
+	if note := assetNotes(t, p, "Front desk")[0]; strings.Count(note, "- Name: nb-1") != 1 {
 		t.Errorf("of what differs it says %q", note)
 	}
-	if assetCalled(t, p, "Screen M-nb-1").Shown(asset.FieldParent).AsRef() != assetCalled(t, p, "Front desk").ID {
+	if assetNamed(t, p, "Screen M-nb-1").Shown(asset.FieldParent).AsRef() != assetNamed(t, p, "Front desk").ID {
 		t.Error("the screen is not part of it")
 	}
 }

@@ -20,7 +20,7 @@ func expectAssets(t *testing.T, p *apptest.App, count int, want map[string]map[s
 	t.Helper()
 	p.WaitCommitted(t)
 	p.AwaitLists(t.Context())
-	all := assets(t, p, "")
+	all := listAssets(t, p, "")
 	if len(all) != count {
 		t.Errorf("there are %d assets, want %d", len(all), count)
 	}
@@ -86,7 +86,7 @@ func TestPlaceholdersAndSharedTagsBlockNoDevice(t *testing.T) {
 	// Earlier releases stored the placeholders that an import brought.
 	for name, tag := range map[string]string{"old-1": "No Asset Information", "old-2": "Asset-1234567890"} {
 		report(name, "SER-"+name, "")
-		old := assetCalled(t, p, name)
+		old := assetNamed(t, p, name)
 		stored := old.Setting(asset.FieldTag, record.Text(tag))
 		stored.On = old.Created.When()
 		item := exchange.Item{Mutations: []record.Mutation{stored}}

@@ -29,7 +29,7 @@ func TestSnipeITReportsAndUpdateListsAreImported(t *testing.T) {
 		"nb-5":        {"status": "In repair", "location": "Lyon"},
 	})
 
-	p.CommitEdit(t, assetCalled(t, p, "nb-2").ID.String(), map[string]any{"op": "set", "field": "location", "value": "Desk"})
+	p.CommitEdit(t, assetNamed(t, p, "nb-2").ID.String(), map[string]any{"op": "set", "field": "location", "value": "Desk"})
 	const moves = "Tag,Location\nA-1,Berlin\nA-2,Berlin\nA-3,#REF!\nA-9,Berlin\n"
 	plan := p.ImportDetected(t, moves).Plan
 	if plan.Change != 1 || plan.Kept["location"] != 1 || plan.Failed != 1 ||
@@ -45,7 +45,7 @@ func TestSnipeITReportsAndUpdateListsAreImported(t *testing.T) {
 	})
 	p.ImportTable(t, "", moves, api.ImportCorrections{Answers: map[string]string{"edited": "replace"}})
 	expectAssets(t, p, 6, map[string]map[string]string{"nb-2": {"location": "Berlin"}})
-	p.CommitEdit(t, assetCalled(t, p, "nb-2").ID.String(), map[string]any{"op": "set", "field": "location", "value": "Desk"})
+	p.CommitEdit(t, assetNamed(t, p, "nb-2").ID.String(), map[string]any{"op": "set", "field": "location", "value": "Desk"})
 	if plan := p.ImportDetected(t, moves).Plan; plan.Change > 0 {
 		t.Errorf("the decision to replace was applied to the next file: %+v", plan)
 	}

@@ -13,50 +13,50 @@ import (
 	assetapi "holdfast/backend/itsm/asset/httpapi"
 )
 
-func untidyAs(t *testing.T, p *apptest.App, what string) []assetapi.Untidy {
+func dataQualityFindings(t *testing.T, p *apptest.App, what string) []assetapi.Untidy {
 	t.Helper()
 	return slices.DeleteFunc(apptest.Get[assetapi.UntidyList](t, p, "/assets/untidy").Found, func(one assetapi.Untidy) bool { return one.What != what })
 }
 
 func TestAssetsOfSeveralSourcesTakeOnlyNews(t *testing.T) {
 	p := apptest.New(t)
-	files := []string{assetFile(t, "snipe-it.csv"), assetFile(t, "glpi-computers.csv"), assetFile(t, "glpi-inventory.json")}
-	bring := func(file string) *api.ImportPlan { return p.ImportDetected(t, file).Plan }
-	allAgain := func() {
+	files := []string{readTestdata(t, "snipe-it.csv"), readTestdata(t, "glpi-computers.csv"), readTestdata(t, "glpi-inventory.json")}
+	importFile := func(file string) *api.ImportPlan { return p.ImportDetected(t, file).Plan }
+	assertReimportChangesNothing := func() {
 		t.Helper()
 		for i, file := range files {
-			if plan := bring(file); plan.Change > 0 || len(plan.Create) > 0 || len(plan.Kept) > 0 {
+			if plan := importFile(file); plan.Change > 0 || len(plan.Create) > 0 || len(plan.Kept) > 0 {
 				t.Errorf("file %d again: %+v", i, plan)
 			}
 		}
 	}
-	if plan := bring(files[0]); plan.Create["supplier"] != 1 {
+	if plan := importFile(files[0]); plan.Create["supplier"] != 1 {
 		t.Errorf("it makes %v", plan.Create)
 	}
-	bring(files[1])
-	bring(files[2])
-	allAgain()
-	laptop := assetCalled(t, p, "lyo-nb-014")
+	importFile(files[1])
+	importFile(files[2])
+	assertReimportChangesNothing()
+	laptop := assetNamed(t, p, "lyo-nb-014")
 	if laptop.Fields[asset.FieldLocation].Values[0].When() <= laptop.Created.When() {
 		t.Error("it was moved before it was there")
 	}
 
 	p.CommitEdit(t, laptop.Shown(asset.FieldUser).AsRef().String(), map[string]any{"op": "set", "field": "archived", "value": true})
-	waittest.Equal(t, "the number of assets of a leaver", 2, func() int { return len(untidyAs(t, p, "left")) }) // with her screen
-	if listed, untidy := assets(t, p, "")["lyo-nb-014"]["user"], untidyAs(t, p, "left")[0].Other.Title; listed != "Maren Okafor" || untidy != listed {
+	waittest.Equal(t, "the number of assets of a leaver", 2, func() int { return len(dataQualityFindings(t, p, "left")) }) // with her screen
+	if listed, untidy := listAssets(t, p, "")["lyo-nb-014"]["user"], dataQualityFindings(t, p, "left")[0].Other.Title; listed != "Maren Okafor" || untidy != listed {
 		t.Errorf("once archived she is called %q and %q", listed, untidy)
 	}
-	allAgain()
+	assertReimportChangesNothing()
 
 	p.CommitEdit(t, laptop.ID.String(), map[string]any{"op": "set", "field": "model", "value": "Mine"})
-	var told []string
-	for _, one := range bring(strings.Replace(files[1], "Room 2.16", "Room 9", 1)).Differences {
-		told = append(told, strings.Join([]string{one.Record.Title, one.Here, one.There, map[bool]string{true: "kept"}[one.Kept]}, "|"))
+	var differences []string
+	for _, one := range importFile(strings.Replace(files[1], "Room 2.16", "Room 9", 1)).Differences {
+		differences = append(differences, strings.Join([]string{one.Record.Title, one.Here, one.There, map[bool]string{true: "kept"}[one.Kept]}, "|"))
 	}
-	if !slices.Equal(told, []string{"lyo-nb-014|Mine|Book 14|kept", "lyo-nb-015|Lyon > Floor 2 > Room 2.16|Lyon > Floor 2 > Room 9|"}) {
-		t.Errorf("the dry run tells %q", told)
+	if !slices.Equal(differences, []string{"lyo-nb-014|Mine|Book 14|kept", "lyo-nb-015|Lyon > Floor 2 > Room 2.16|Lyon > Floor 2 > Room 9|"}) {
+		t.Errorf("the dry run tells %q", differences)
 	}
-	if plan := bring(files[1]); plan.Change != 1 {
+	if plan := importFile(files[1]); plan.Change != 1 {
 		t.Errorf("moving back changes %d", plan.Change)
 	}
 }
@@ -64,20 +64,20 @@ func TestAssetsOfSeveralSourcesTakeOnlyNews(t *testing.T) {
 func TestAnAssetThatReportsIsInUseOrSeenAgain(t *testing.T) {
 	p := apptest.New(t)
 	report := func() int {
-		return p.ImportDetected(t, string(inventoryOf("nb-1", "Book"))).Plan.Change
+		return p.ImportDetected(t, string(laptopInventory("nb-1", "Book"))).Plan.Change
 	}
 	report()
 	for _, name := range []string{"nb-1", "Screen M-nb-1"} {
-		if status := assetCalled(t, p, name).Shown(asset.FieldStatus).AsText(); status != asset.InUse {
+		if status := assetNamed(t, p, name).Shown(asset.FieldStatus).AsText(); status != asset.InUse {
 			t.Errorf("%s is %s", name, status)
 		}
 	}
 	retire := map[string]any{"op": "transition", "to": "retired", "with": map[string]any{"status_reason": "Lost"}}
-	p.CommitEdit(t, assetCalled(t, p, "nb-1").ID.String(), retire)
+	p.CommitEdit(t, assetNamed(t, p, "nb-1").ID.String(), retire)
 	if first, second := report(), report(); first != 1 || second != 0 {
 		t.Errorf("its reports change %d, then %d", first, second)
 	}
-	waittest.Equal(t, "the number of retired assets that still report", 1, func() int { return len(untidyAs(t, p, "retired")) })
+	waittest.Equal(t, "the number of retired assets that still report", 1, func() int { return len(dataQualityFindings(t, p, "retired")) })
 }
 
 func TestUpdateListsKeepStatusAndUserOfAssetsInAgreement(t *testing.T) {

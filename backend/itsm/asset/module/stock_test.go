@@ -12,7 +12,7 @@ import (
 	assetapi "holdfast/backend/itsm/asset/httpapi"
 )
 
-// What is used on a visit leaves the store, and the visit lists each part once, however often somebody takes some.
+// Parts used on a visit are deducted from stock, and the visit lists each part once with its total.
 func TestPartsOfAVisitAreTakenFromTheStore(t *testing.T) {
 	p := apptest.New(t)
 	toner := p.Create(t, "supply", map[string]any{"title": "Toner 26X", "location": "Store", "quantity": 5, "minimum": 2})
@@ -40,21 +40,21 @@ func TestPartsOfAVisitAreTakenFromTheStore(t *testing.T) {
 	}
 }
 
-// Devices change hands all at once or not at all, and a retry makes no second receipt.
+// A handover applies to all its devices or to none, and a retry creates no second receipt.
 func TestDevicesAreLentAndComeBack(t *testing.T) {
 	p := apptest.New(t)
 	who := p.Create(t, "person", map[string]any{"title": "Nadia"})
 	laptop, screen := p.Create(t, "asset", map[string]any{"name": "nb-1", "class": "laptop"}), p.Create(t, "asset", map[string]any{"name": "scr-1", "class": "screen"})
-	waittest.Equal(t, "the number of assets", 2, func() int { return len(assets(t, p, "")) })
+	waittest.Equal(t, "the number of assets", 2, func() int { return len(listAssets(t, p, "")) })
 	receipt := "01940000-0000-7000-8000-000000000001"
-	wish := map[string]any{"id": receipt, "direction": "out", "person": who, "devices": []string{laptop, screen}, "until": "2027-01-15T00:00:00Z"}
+	request := map[string]any{"id": receipt, "direction": "out", "person": who, "devices": []string{laptop, screen}, "until": "2027-01-15T00:00:00Z"}
 	for range 2 {
-		if got := apptest.Post[api.RecordView](t, p, "/assets/hand-over", wish); got.ID != receipt || got.Title != "nb-1, scr-1" {
+		if got := apptest.Post[api.RecordView](t, p, "/assets/hand-over", request); got.ID != receipt || got.Title != "nb-1, scr-1" {
 			t.Fatalf("the receipt is %s, %q", got.ID, got.Title)
 		}
 	}
 	waittest.For(t, "the laptop to be on loan", func() (any, bool) {
-		one := assets(t, p, "")["nb-1"]
+		one := listAssets(t, p, "")["nb-1"]
 		return one, one["status"] == "In use" && one["user"] == "Nadia" && one["lent_until"] == "2027-01-15T00:00:00Z" && one["lent_by"] == "Ana"
 	})
 	text := p.PDFText(t, "/records/"+receipt+"/receipt?language=de", "receipt")
@@ -65,19 +65,19 @@ func TestDevicesAreLentAndComeBack(t *testing.T) {
 	}
 	apptest.Post[api.RecordView](t, p, "/assets/hand-over", map[string]any{"direction": "back", "person": who, "devices": []string{laptop}, "location": "Store"})
 	waittest.For(t, "the laptop to be back in stock", func() (any, bool) {
-		one := assets(t, p, "")["nb-1"]
+		one := listAssets(t, p, "")["nb-1"]
 		return one, one["status"] == "In stock" && one["user"] == "" && one["lent_until"] == "" && one["location"] == "Store"
 	})
 }
 
-// One device that was written down at two desks becomes one again: nothing that either record knew is lost.
+// Merging two records of the same device keeps the values of both.
 func TestADeviceThatIsThereTwiceIsMerged(t *testing.T) {
 	p := apptest.New(t)
 	first := p.Create(t, "asset", map[string]any{"name": "nb-1", "class": "laptop", "serial": "SN-1"})
 	second := p.Create(t, "asset", map[string]any{"name": "nb-one", "class": "laptop", "serial": "SN-1", "asset_tag": "A-1", "location": "Room 2"})
 	left := p.Create(t, "person", map[string]any{"title": "Emil", "active": false})
 	p.Create(t, "asset", map[string]any{"name": "scr-1", "class": "screen", "user": left, "purchased_at": "2026-03-01T00:00:00Z", "warranty_until": "2025-03-01T00:00:00Z"})
-	look := func() map[string]string {
+	findings := func() map[string]string {
 		found := map[string]string{}
 		for _, one := range apptest.Get[assetapi.UntidyList](t, p, "/assets/untidy").Found {
 			found[one.What] = one.Asset.Title
@@ -86,14 +86,14 @@ func TestADeviceThatIsThereTwiceIsMerged(t *testing.T) {
 	}
 	want := map[string]string{"duplicate": "nb-one", "left": "scr-1", "warranty": "scr-1"}
 	waittest.For(t, "the data quality findings", func() (any, bool) {
-		got := look()
+		got := findings()
 		return got, maps.Equal(got, want)
 	})
 	apptest.Post[api.RecordView](t, p, "/assets/"+second+"/merge", map[string]any{"into": first})
 	waittest.For(t, "the merged asset", func() (any, bool) {
-		here := assets(t, p, "")
+		here := listAssets(t, p, "")
 		return here, len(here) == 2 && here["nb-1"]["asset_tag"] == "A-1" && here["nb-1"]["serial"] == "SN-1" && here["nb-1"]["location"] == "Room 2" &&
-			look()["duplicate"] == ""
+			findings()["duplicate"] == ""
 	})
 	if gone := apptest.Get[api.RecordView](t, p, "/records/"+second); !gone.Archived {
 		t.Error("the other record is still worked with")
@@ -106,12 +106,12 @@ func TestAnAssetBackInStockIsNobodys(t *testing.T) {
 	laptop := p.Create(t, "asset", map[string]any{"name": "nb-1", "class": "laptop", "user": who, "lent_until": "2027-01-15T00:00:00Z"})
 	p.CommitEdit(t, laptop, map[string]any{"op": "transition", "to": "in_use"})
 	p.CommitEdit(t, laptop, map[string]any{"op": "transition", "to": "in_stock"})
-	if back := assetCalled(t, p, "nb-1"); len(back.Shown("user")) > 0 || len(back.Shown("lent_until")) > 0 {
+	if back := assetNamed(t, p, "nb-1"); len(back.Shown("user")) > 0 || len(back.Shown("lent_until")) > 0 {
 		t.Error("it is still lent")
 	}
 	undo := map[string]any{"action": "undo", "changes": []map[string]any{{"op": "transition", "from": "in_stock", "to": "in_use"}}}
 	apptest.Post[api.RecordView](t, p, "/records/"+laptop+"/changes", undo)
-	if lent := assetCalled(t, p, "nb-1"); lent.Shown("user").AsRef().String() != who || len(lent.Shown("lent_until")) == 0 {
+	if lent := assetNamed(t, p, "nb-1"); lent.Shown("user").AsRef().String() != who || len(lent.Shown("lent_until")) == 0 {
 		t.Error("undoing the step does not bring the loan back")
 	}
 }
@@ -122,12 +122,12 @@ func TestMergedAssetsKeepAttributesAndSoftware(t *testing.T) {
 	second := p.Create(t, "asset", map[string]any{"name": "nb-one", "class": "laptop", "own_memory": 16, "software": []string{"Editor"}})
 	p.WaitCommitted(t)
 	apptest.Post[api.RecordView](t, p, "/assets/"+second+"/merge", map[string]any{"into": first})
-	waittest.Equal(t, "the number of assets", 1, func() int { return len(assets(t, p, "")) })
-	one := assets(t, p, "&sort=asset_tag")["nb-1"]
+	waittest.Equal(t, "the number of assets", 1, func() int { return len(listAssets(t, p, "")) })
+	one := listAssets(t, p, "&sort=asset_tag")["nb-1"]
 	if one["own_memory"] != "16" || one["software"] != "Editor" || one["links"] != "is duplicated by AST-LYO-00002" {
 		t.Errorf("it is %v", one)
 	}
-	if note := saidOf(t, p, "nb-1")[0]; note != "Merged with a second record of this device: AST-LYO-00002 · nb-one" {
+	if note := assetNotes(t, p, "nb-1")[0]; note != "Merged with a second record of this device: AST-LYO-00002 · nb-one" {
 		t.Errorf("the note says %q", note)
 	}
 }

@@ -20,7 +20,7 @@ func titles(list assetapi.CountedAssets) []string {
 	return titles
 }
 
-// What two rounds at one place saw is one list: each device stands in it once, under what is to be done about it.
+// Two stock-take rounds at one location form one list, in which each device appears once under its outcome.
 func TestAStockTakeSortsWhatWasSeen(t *testing.T) {
 	p := apptest.New(t)
 	ids := map[string]string{}
@@ -41,11 +41,11 @@ func TestAStockTakeSortsWhatWasSeen(t *testing.T) {
 		})
 	}
 	first, second := p.Create(t, "stocktake", map[string]any{"location": "Building 1"}), p.Create(t, "stocktake", map[string]any{"location": "building 1"})
-	look := func() assetapi.Stocktake {
+	current := func() assetapi.Stocktake {
 		return apptest.Get[assetapi.Stocktake](t, p, "/records/"+first+"/stocktake")
 	}
 	waittest.For(t, "two expected assets in two rounds", func() (any, bool) {
-		view := look()
+		view := current()
 		return view, view.Expected == 2 && len(view.Rounds) == 2
 	})
 
@@ -57,14 +57,14 @@ func TestAStockTakeSortsWhatWasSeen(t *testing.T) {
 			t.Errorf("%q is %s, want %s", scan.code, got.Outcome, scan.outcome)
 		}
 		waittest.For(t, "a found asset", func() (any, bool) {
-			view := look()
+			view := current()
 			return view, view.Found.Total > 0
-		}) // the lists follow
+		})
 	}
 	want := map[string][]string{"found": {"here"}, "missing": {"unseen"}, "elsewhere": {"nowhere", "next door"}, "retired": {"old"}, "unknown": {"X-9"}}
 	var got map[string][]string
 	waittest.For(t, "two assets elsewhere and one retired", func() (any, bool) {
-		view := look()
+		view := current()
 		got = map[string][]string{
 			"found": titles(view.Found), "missing": titles(view.Missing), "elsewhere": titles(view.Elsewhere), "retired": titles(view.Retired),
 		}
@@ -81,7 +81,7 @@ func TestAStockTakeSortsWhatWasSeen(t *testing.T) {
 	p.Create(t, "asset", map[string]any{"name": "new", "class": "laptop", "asset_tag": "X-9", "location": "Building 1"})
 	apptest.Post[assetapi.Scanned](t, p, "/records/"+first+"/scans", map[string]any{"asset": ids["unseen"]})
 	waittest.For(t, "all three assets to be found", func() (any, bool) {
-		view := look()
+		view := current()
 		return view, len(view.Unknown) == 0 && view.Missing.Total == 0 && slices.Equal(titles(view.Found), []string{"new", "unseen", "here"})
 	})
 	if answer := p.Request(t, "POST", "/records/"+first+"/scans", map[string]any{"code": " "}); answer.Code != 422 && answer.Code != 400 {

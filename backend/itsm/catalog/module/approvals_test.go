@@ -12,8 +12,8 @@ import (
 	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 )
 
-// asks makes a request for something at a price, up for approval.
-func asks(t *testing.T, p *apptest.App, price string) record.ID {
+// requestLaptop creates a service request whose description is a price, and submits it for approval.
+func requestLaptop(t *testing.T, p *apptest.App, price string) record.ID {
 	t.Helper()
 	service, err := p.Desk().Create(
 		t.Context(),
@@ -30,11 +30,11 @@ func asks(t *testing.T, p *apptest.App, price string) record.ID {
 	if err != nil {
 		t.Fatal(err)
 	}
-	take(t, p, state.ID, "awaiting_approval")
+	transition(t, p, state.ID, "awaiting_approval")
 	return state.ID
 }
 
-func take(t *testing.T, p *apptest.App, id record.ID, status string) {
+func transition(t *testing.T, p *apptest.App, id record.ID, status string) {
 	t.Helper()
 	state, err := p.Store().View(id)
 	if err != nil {
@@ -58,21 +58,21 @@ func reprice(t *testing.T, p *apptest.App, id record.ID, price string) {
 	})
 }
 
-func statusAt(t *testing.T, p *apptest.App, id record.ID) string {
+func statusOf(t *testing.T, p *apptest.App, id record.ID) string {
 	t.Helper()
 	return p.Record(t, id.String()).Text("status")
 }
 
-// Somebody approves a request for 900 without a network, while others make it 9,000.
+// One person approves a request for 900 offline while another raises the price to 9,000.
 func TestARequestThatChangedIsApprovedAgain(t *testing.T) {
 	p := apptest.New(t, apptest.Joinable())
 	q := p.AddDesktop(t, "Ben")
 	p.Promote(t, q)
-	id := asks(t, p, "900")
+	id := requestLaptop(t, p, "900")
 	q.WaitForStatus(t, id.String(), "awaiting_approval")
 	p.WaitCommitted(t)
 	q.GoOffline(t)
-	take(t, q, id, "approved")
+	transition(t, q, id, "approved")
 	reprice(t, p, id, "9,000")
 	p.WaitCommitted(t)
 	q.GoOnline(t)
@@ -96,10 +96,10 @@ func TestARequestThatChangedIsApprovedAgain(t *testing.T) {
 	}
 }
 
-// A page still shows a request for 900 when somebody approves it there; the device holds by then that it costs 9,000.
+// An approval from a page that still shows 900 is refused once the price is 9,000.
 func TestAnApprovalIsBoundToWhatThePageShowed(t *testing.T) {
 	p := apptest.New(t)
-	id := asks(t, p, "900")
+	id := requestLaptop(t, p, "900")
 	page := apptest.Get[ticketapi.TicketView](t, p, "/tickets/"+id.String())
 	approve := func(sight string) map[string]any {
 		return map[string]any{"changes": []map[string]any{{"op": "transition", "to": "approved", "sight": sight}}}
@@ -107,8 +107,8 @@ func TestAnApprovalIsBoundToWhatThePageShowed(t *testing.T) {
 	path := "/records/" + id.String() + "/changes"
 	reprice(t, p, id, "9,000")
 	if answer := p.Request(t, http.MethodPost, path, approve(page.Sight)); answer.Code != http.StatusConflict ||
-		!strings.Contains(answer.Body.String(), string(desk.JudgedChanged)) || statusAt(t, p, id) != "awaiting_approval" {
-		t.Errorf("an approval of what it said before gave %d %s, and it is %s", answer.Code, answer.Body, statusAt(t, p, id))
+		!strings.Contains(answer.Body.String(), string(desk.JudgedChanged)) || statusOf(t, p, id) != "awaiting_approval" {
+		t.Errorf("an approval of what it said before gave %d %s, and it is %s", answer.Code, answer.Body, statusOf(t, p, id))
 	}
 	if answer := p.Request(t, http.MethodPost, path, approve("nonsense")); answer.Code != http.StatusUnprocessableEntity {
 		t.Errorf("something else than a sight gave %d %s", answer.Code, answer.Body)
@@ -117,7 +117,7 @@ func TestAnApprovalIsBoundToWhatThePageShowed(t *testing.T) {
 	p.WaitForStatus(t, id.String(), "approved")
 	p.WaitCommitted(t)
 
-	earlier := asks(t, p, "900") // clients that know of no sight go on working
+	earlier := requestLaptop(t, p, "900") // clients that send no "sight" keep working
 	apptest.Post[api.RecordView](t, p, "/records/"+earlier.String()+"/changes", approve(""))
 	p.WaitForStatus(t, earlier.String(), "approved")
 }

@@ -25,7 +25,7 @@ func formKeys(t *testing.T, p *apptest.App, service string) (keys []string) {
 	return keys
 }
 
-func liveService(t *testing.T, p *apptest.App, name, team string) string {
+func createLiveService(t *testing.T, p *apptest.App, name, team string) string {
 	t.Helper()
 	id := p.Create(t, "service", apptest.Fields{
 		"title": name, "owner": p.Actor().Person.String(), "team": team, "description": "For everybody", "sla": "standard",
@@ -40,7 +40,7 @@ func TestFormsAndTheirApproversSurviveRenames(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	team := p.Create(t, "team", apptest.Fields{"title": "Workshop"})
 	ben := p.Create(t, "person", apptest.Fields{"title": "Ben Miller", "roles": []string{"service-owner"}})
-	service := liveService(t, p, "Computers", team)
+	service := createLiveService(t, p, "Computers", team)
 	const badge = "label: Badge\nservices: [Computers]\ntitle: A badge\nquestions: [{key: why, label: Why, type: text}]\n"
 	p.PublishFile(t, "forms/badge.yaml", badge+"approval:\n  groups: [{label: Security, people: [Ben Miller]}]\n")
 	p.Clock.Advance(time.Minute)
@@ -51,7 +51,7 @@ func TestFormsAndTheirApproversSurviveRenames(t *testing.T) {
 	}
 
 	p.Clock.Advance(time.Minute)
-	successor := liveService(t, p, "Computers", team)
+	successor := createLiveService(t, p, "Computers", team)
 	p.Create(t, "person", apptest.Fields{"title": "Ben Miller", "roles": []string{"service-owner"}})
 	p.Clock.Advance(time.Minute)
 	p.PublishFile(t, "forms/mouse.yaml", badge)

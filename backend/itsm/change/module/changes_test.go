@@ -21,8 +21,9 @@ import (
 	"holdfast/backend/itsm/change/release"
 )
 
-// changeFor is a change of a service that has all that its approval asks for, planned for tomorrow.
-func changeFor(t *testing.T, p *apptest.App, kind, service string, more map[string]any) string {
+// createChange creates a change of a service that starts in 30 hours and has every field that its approval requires. more overrides
+// those fields.
+func createChange(t *testing.T, p *apptest.App, kind, service string, more map[string]any) string {
 	t.Helper()
 	start := p.Clock.Now().Add(30 * time.Hour)
 	fields := apptest.Fields{
@@ -38,39 +39,39 @@ func TestABoardDecidesInItsMeetingForThoseWhoAreThere(t *testing.T) {
 	ana.PublishFile(t, "approvals/change.yaml", "groups: [{label: Board, people: [Ana, Cem], quorum: all}]\n")
 	ana.Publish(t)
 	service := ana.Create(t, "service", map[string]any{"title": "Telephony"})
-	held := ana.Create(t, "meeting", map[string]any{"title": "Board", "chair": ana.Actor().Person, "least_risk": "high"})
-	ana.Transition(t, held, "in_session")
-	ben.WaitForStatus(t, held, "in_session")
-	cem.WaitForStatus(t, held, "in_session")
-	slight, grave := changeFor(t, ben, "normal", service, map[string]any{"risk": "low"}), changeFor(t, ben, "normal", service, nil)
-	ben.Transition(t, slight, "assess", "authorize")
-	ben.Transition(t, grave, "assess", "authorize")
+	meeting := ana.Create(t, "meeting", map[string]any{"title": "Board", "chair": ana.Actor().Person, "least_risk": "high"})
+	ana.Transition(t, meeting, "in_session")
+	ben.WaitForStatus(t, meeting, "in_session")
+	cem.WaitForStatus(t, meeting, "in_session")
+	lowRisk, highRisk := createChange(t, ben, "normal", service, map[string]any{"risk": "low"}), createChange(t, ben, "normal", service, nil)
+	ben.Transition(t, lowRisk, "assess", "authorize")
+	ben.Transition(t, highRisk, "assess", "authorize")
 	ben.WaitCommitted(t)
-	ana.WaitForStatus(t, grave, "authorize")
+	ana.WaitForStatus(t, highRisk, "authorize")
 	agenda := func() changeapi.Agenda {
-		return apptest.Get[changeapi.Agenda](t, ana, "/meetings/"+held+"/agenda")
+		return apptest.Get[changeapi.Agenda](t, ana, "/meetings/"+meeting+"/agenda")
 	}
-	if items := agenda().Items; len(items) != 1 || items[0].Change.ID != grave || items[0].Part != "decide" || len(items[0].SpeakFor) > 0 {
+	if items := agenda().Items; len(items) != 1 || items[0].Change.ID != highRisk || items[0].Part != "decide" || len(items[0].SpeakFor) > 0 {
 		t.Fatalf("the agenda is %+v", items)
 	}
 	forCem := func(id string) error {
-		_, err := ana.Desk().Approvals().Vote(t.Context(), ana.Actor(), uuid.MustParse(id), desk.Ballot{Yes: true, Seat: cem.Actor().Person, Meeting: uuid.MustParse(held)})
+		_, err := ana.Desk().Approvals().Vote(t.Context(), ana.Actor(), uuid.MustParse(id), desk.Ballot{Yes: true, Seat: cem.Actor().Person, Meeting: uuid.MustParse(meeting)})
 		return err
 	}
-	if !fault.Is(forCem(grave), fault.Forbidden) {
+	if !fault.Is(forCem(highRisk), fault.Forbidden) {
 		t.Fatal("the chair answers for a member who is not there")
 	}
-	apptest.Post[api.RecordView](t, cem, "/meetings/"+held+"/attendance", map[string]any{"present": true})
+	apptest.Post[api.RecordView](t, cem, "/meetings/"+meeting+"/attendance", map[string]any{"present": true})
 	cem.WaitCommitted(t)
-	apptest.Post[api.RecordView](t, ana, "/records/"+grave+"/vote", map[string]any{"approve": true, "meeting": held})
-	apptest.Post[api.RecordView](t, ana, "/meetings/"+held+"/minutes", map[string]any{"change": grave, "text": "Agreed: at night"})
-	ana.Transition(t, held, "held")
-	ana.WaitForStatus(t, grave, "scheduled")
-	ben.WaitForStatus(t, grave, "scheduled")
+	apptest.Post[api.RecordView](t, ana, "/records/"+highRisk+"/vote", map[string]any{"approve": true, "meeting": meeting})
+	apptest.Post[api.RecordView](t, ana, "/meetings/"+meeting+"/minutes", map[string]any{"change": highRisk, "text": "Agreed: at night"})
+	ana.Transition(t, meeting, "held")
+	ana.WaitForStatus(t, highRisk, "scheduled")
+	ben.WaitForStatus(t, highRisk, "scheduled")
 	if items := agenda().Items; len(items) != 1 || items[0].Part != "discussed" || !slices.Equal(items[0].Minutes, []string{"Agreed: at night"}) {
 		t.Errorf("the minutes are %+v", items)
 	}
-	if !fault.Is(forCem(slight), fault.Forbidden) {
+	if !fault.Is(forCem(lowRisk), fault.Forbidden) {
 		t.Error("the chair answers for a member after the meeting")
 	}
 }
@@ -81,7 +82,7 @@ func TestAnApprovalWhoseTimeIsOverGoesToThoseAbove(t *testing.T) {
 	ana.Publish(t)
 	service := ana.Create(t, "service", map[string]any{"title": "Telephony"})
 	ben.WaitForStatus(t, service, "")
-	id := changeFor(t, ben, "normal", service, nil)
+	id := createChange(t, ben, "normal", service, nil)
 	ben.Transition(t, id, "assess", "authorize")
 	ben.WaitCommitted(t)
 	ana.WaitForStatus(t, id, "authorize")
@@ -123,7 +124,7 @@ func TestWhatFollowsAChangeCountsAgainstTheNextOne(t *testing.T) {
 		return id
 	}
 	disk := func() string {
-		return changeFor(t, p, "standard", service, map[string]any{"procedure": "disk", "assets": []string{server}, "close_code": "successful", "timing_reason": "Early"})
+		return createChange(t, p, "standard", service, map[string]any{"procedure": "disk", "assets": []string{server}, "close_code": "successful", "timing_reason": "Early"})
 	}
 	incident(0)
 	id := disk()
@@ -164,7 +165,7 @@ func TestACalendarSubscribesToChangesAndWindows(t *testing.T) {
 	p := apptest.New(t, apptest.WithSite(apptest.Office), apptest.FrozenAt(apptest.OfficeStart))
 	p.PublishFile(t, "changes/periods/night.yaml", "label: Night\nevery: month\ndays: [last sunday]\nhours: 01:00-04:00\nzone: Europe/Berlin\n")
 	p.Publish(t)
-	id := changeFor(t, p, "normal", p.Create(t, "service", map[string]any{"title": "Files"}), map[string]any{"cancel_reason": "Not needed"})
+	id := createChange(t, p, "normal", p.Create(t, "service", map[string]any{"title": "Files"}), map[string]any{"cancel_reason": "Not needed"})
 	p.Transition(t, id, "cancelled")
 	p.WaitForStatus(t, id, "cancelled")
 	answer, err := http.Get(p.ServeGateway(t, map[string]http.Handler{"changes.ics": gateway.ChangeCalendar(p.Handler())})["changes.ics"])
@@ -175,7 +176,8 @@ func TestACalendarSubscribesToChangesAndWindows(t *testing.T) {
 	file, _ := io.ReadAll(answer.Body)
 	for _, want := range []string{
 		"UID:" + id, "DTSTART:20261024T180000Z", "STATUS:CANCELLED",
-		"DTSTART:20261024T230000Z\r\nDTEND:20261025T030000Z", "DTSTART:20270328T000000Z\r\nDTEND:20270328T020000Z", // four hours, and two
+		// four hours when summer time ends, two when it begins
+		"DTSTART:20261024T230000Z\r\nDTEND:20261025T030000Z", "DTSTART:20270328T000000Z\r\nDTEND:20270328T020000Z",
 	} {
 		if !strings.Contains(string(file), want) {
 			t.Errorf("the calendar lacks %q:\n%s", want, file)
@@ -198,7 +200,7 @@ func TestNothingIsDoneAtATimeOrWithAChangeThatNobodyApproved(t *testing.T) {
 		refused("/records/"+id+"/changes", map[string]any{"changes": []any{map[string]any{"op": "transition", "to": to}}}, want)
 	}
 	refused("/records/change", apptest.CreateBody("title", "x", "type", "normal", "start", "2026-12-30T00:00:00Z", "end", "2026-12-28T00:00:00Z"), "before the start")
-	id := changeFor(t, p, "normal", p.Create(t, "service", map[string]any{"title": "Files"}), nil)
+	id := createChange(t, p, "normal", p.Create(t, "service", map[string]any{"title": "Files"}), nil)
 	if mine := apptest.Get[changeapi.ClashList](t, p, "/changes/"+id+"/clashes"); len(mine.Clashes) > 0 {
 		t.Fatalf("it is planned into %+v", mine)
 	}
@@ -218,7 +220,7 @@ func TestAVoteThatWasOutrunShowsWhatChangedUntilItIsGivenAnew(t *testing.T) {
 	ana, ben, _ := apptest.NewOffice(t)
 	ana.PublishFile(t, "approvals/change.yaml", "groups: [{label: Board, people: [Ben]}]\n")
 	ana.Publish(t)
-	id := changeFor(t, ana, "normal", ana.Create(t, "service", map[string]any{"title": "Files"}), nil)
+	id := createChange(t, ana, "normal", ana.Create(t, "service", map[string]any{"title": "Files"}), nil)
 	ana.Transition(t, id, "assess", "authorize")
 	waittest.Equal(t, "the number of Ben's pending approvals", 1, func() int {
 		return len(apptest.Get[api.AskedOfYou](t, ben, "/approvals").Records)
@@ -259,7 +261,7 @@ func TestTwoOfAnEmergencyBoardApproveWithoutANodeAndTheReviewIsDueInFiveWorkingD
 		waittest.Equal(t, "the configuration in force", configurationCommit(ana), func() string { return configurationCommit(p) })
 	}
 	ana.GoOffline(t)
-	id := changeFor(t, ben, "emergency", service, map[string]any{"start": ana.Clock.Now(), "end": ana.Clock.Now().Add(time.Hour), "close_code": "successful"})
+	id := createChange(t, ben, "emergency", service, map[string]any{"start": ana.Clock.Now(), "end": ana.Clock.Now().Add(time.Hour), "close_code": "successful"})
 	ben.Transition(t, id, "authorize")
 	cem.ApprovePending(t)
 	cem.WaitForStatus(t, id, "authorize")
@@ -287,7 +289,7 @@ func TestTwoOfAnEmergencyBoardApproveWithoutANodeAndTheReviewIsDueInFiveWorkingD
 func TestAStepTakesOneMemberOfASetAlong(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	service := p.Create(t, "service", apptest.Fields{"title": "Telephony"})
-	id := changeFor(t, p, "normal", service, apptest.Fields{"services": []string{}})
+	id := createChange(t, p, "normal", service, apptest.Fields{"services": []string{}})
 	p.Edit(t, id, apptest.Fields{"op": "transition", "to": "assess", "with": apptest.Fields{"services": service}})
 	p.WaitCommitted(t)
 	if state, _ := p.Store().View(uuid.MustParse(id)); state.Shown("status").AsText() != "assess" || len(state.Refs("services")) != 1 {

@@ -24,7 +24,7 @@ func TestAnImportBypassesNeitherApprovalNorBlackout(t *testing.T) {
 	ana.Publish(t)
 	service := ana.Create(t, "service", apptest.Fields{"title": "Files"})
 	ana.WaitCommitted(t)
-	id := changeFor(t, ben, "normal", service, nil)
+	id := createChange(t, ben, "normal", service, nil)
 	ben.Transition(t, id, "assess", "authorize")
 	ben.WaitCommitted(t)
 	approve := func() {
@@ -42,7 +42,7 @@ func TestAnImportBypassesNeitherApprovalNorBlackout(t *testing.T) {
 	apptest.AssertContains(t, ana.CommittedRecord(t, id).Text("plan"), "Wipe it")
 	approve()
 
-	draft := changeFor(t, ana, "normal", service, nil)
+	draft := createChange(t, ana, "normal", service, nil)
 	apptest.AssertContains(t, importUpdate(t, ana, draft, "Status", "Scheduled"), "needs an approval")
 	ana.RequireStatus(t, draft, "new")
 

@@ -16,7 +16,7 @@ func TestAChangeOutlivesItsApprover(t *testing.T) {
 	owner, deputy, colleague := person("Olga"), person("Dan"), person("Cem")
 	p.PublishFile(t, "approvals/change.yaml", "groups:\n  - {label: Owner, owner: true}\n")
 	service := p.Create(t, "service", apptest.Fields{"title": "Mail", "owner": owner, "deputy": deputy})
-	id := changeFor(t, p, "normal", service, nil)
+	id := createChange(t, p, "normal", service, nil)
 	waitsFor := func(want ...string) {
 		t.Helper()
 		waittest.Equal(t, "the approvers", fmt.Sprint(want), func() string { return fmt.Sprint(p.CommittedRecord(t, id).Refs("deciders")) })
@@ -35,7 +35,7 @@ func TestAnApprovalWithoutAnApproverWarnsAndIsRoutedToANewOwner(t *testing.T) {
 	owner, colleague := person("Olga"), person("Cem")
 	p.PublishFile(t, "approvals/change.yaml", "groups:\n  - {label: Owner, owner: true}\n")
 	service := p.Create(t, "service", apptest.Fields{"title": "Mail"})
-	id := changeFor(t, p, "normal", service, nil)
+	id := createChange(t, p, "normal", service, nil)
 	shows := func(holds func(*api.ApprovalView) bool) {
 		t.Helper()
 		waittest.For(t, "the expected approval", func() (any, bool) {

@@ -15,23 +15,23 @@ import (
 
 func TestAnEmergencyPackKeepsItselfCurrent(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
-	role, stick := p.Create(t, "plan_role", apptest.Fields{"title": "Servers", "hotline": "555 900"}), t.TempDir()
+	role, drive := p.Create(t, "plan_role", apptest.Fields{"title": "Servers", "hotline": "555 900"}), t.TempDir()
 	plan := p.Create(t, "plan", apptest.Fields{"title": "Power", "lead_role": role})
-	planStep(t, p, plan, "Pull the lever", 5, apptest.Fields{"step_runbook": "holdfast/lost-node.md"})
+	createPlanStep(t, p, plan, "Pull the lever", 5, apptest.Fields{"step_runbook": "holdfast/lost-node.md"})
 	berlin := p.Create(t, "site", apptest.Fields{"title": "Berlin", "code": "BER"})
-	planStep(t, p, p.Create(t, "plan", apptest.Fields{"title": "Flood", "lead_role": role, "applies_at": berlin}), "Of another site", 5, nil)
-	planStep(t, p, p.Create(t, "plan", apptest.Fields{"title": "Press"}), "Of another role", 5, nil)
+	createPlanStep(t, p, p.Create(t, "plan", apptest.Fields{"title": "Flood", "lead_role": role, "applies_at": berlin}), "Of another site", 5, nil)
+	createPlanStep(t, p, p.Create(t, "plan", apptest.Fields{"title": "Press"}), "Of another role", 5, nil)
 	p.Create(t, "asset", apptest.Fields{"name": "sw-01", "class": "network_device", "own_ip_address": "192.0.2.7"})
-	order := apptest.Fields{"site": p.Actor().Site, "role": role, "folder": stick}
+	order := apptest.Fields{"site": p.Actor().Site, "role": role, "folder": drive}
 	apptest.Call[continuityapi.PackOrder](t, p, "PUT", "/continuity/pack", order)
 	fileAfter := func(days time.Duration, name string) string {
 		p.Clock.Advance(days * 24 * time.Hour)
 		p.Services().Pack.Renew(t.Context())
-		content, _ := os.ReadFile(filepath.Join(stick, name)) // none is empty
+		content, _ := os.ReadFile(filepath.Join(drive, name)) // a missing file reads as empty
 		return string(content)
 	}
 	apptest.AssertContains(t, pdftest.Text([]byte(fileAfter(0, emergencypack.PaperName))), "2 Call tree", "555 900", "1. Pull the lever YOUR STEP", "One node is lost", "192.0.2.7")
-	planStep(t, p, plan, "Open the window", 5, nil)
+	createPlanStep(t, p, plan, "Open the window", 5, nil)
 	if page := fileAfter(6, emergencypack.PageName); strings.Contains(page, "Of another") || strings.Contains(page, "Open the window") {
 		t.Error("the pack has too much, or was written before its time")
 	}
@@ -43,7 +43,7 @@ func TestAnEmergencyPackKeepsItselfCurrent(t *testing.T) {
 	if next == first || strings.Contains(first+next, "Pull the lever") || fileAfter(0, emergencypack.PaperName) != "" {
 		t.Error("an encrypted pack is not renewed, or lies open")
 	}
-	if err := os.RemoveAll(stick); err != nil {
+	if err := os.RemoveAll(drive); err != nil {
 		t.Fatal(err)
 	}
 	fileAfter(7, emergencypack.PageName)

@@ -18,12 +18,12 @@ func TestAMajorIncidentFromItsRuleToItsReview(t *testing.T) {
 	p.PublishFile(t, "continuity/major-incidents.yaml", "parts: 2\ncontinuity_classes: [critical]\n")
 	p.Publish(t)
 	me, service := p.Actor().Person, p.Create(t, "service", apptest.Fields{"title": "Mail", "continuity_class": "critical"})
-	reported := func() string {
+	reportIncident := func() string {
 		return p.Create(t, "incident", apptest.Fields{"title": "Secret", "caller": me, "channel": "phone", "impact": "1", "urgency": "1", "service": service})
 	}
-	incident := reported()
+	incident := reportIncident()
 	for range 2 {
-		apptest.Post[any](t, p, "/records/"+reported()+"/links", apptest.Fields{"as": "part_of", "to": incident})
+		apptest.Post[any](t, p, "/records/"+reportIncident()+"/links", apptest.Fields{"as": "part_of", "to": incident})
 	}
 	candidates := func() []continuityapi.MajorCandidate {
 		return apptest.Get[continuityapi.MajorCandidates](t, p, "/majors/candidates").Candidates
@@ -40,11 +40,11 @@ func TestAMajorIncidentFromItsRuleToItsReview(t *testing.T) {
 	if ticket, _ := p.Store().View(uuid.MustParse(incident)); !ticket.Shown("major").AsFlag() {
 		t.Error("its ticket would close by itself")
 	}
-	tell := func(text string) continuityapi.MajorView {
+	postUpdate := func(text string) continuityapi.MajorView {
 		apptest.Post[api.RecordView](t, p, "/majors/"+id+"/updates", apptest.Fields{"text": text, "callers": true, "public": true, "heading": "<b>No mail"})
 		return apptest.Get[continuityapi.MajorView](t, p, "/majors/"+id)
 	}
-	if view := tell("<script>x</script>\n\nWe are at it"); view.Updates[0].Tickets != 3 || view.UpdateDue.Sub(view.Updates[0].At) != 30*time.Minute || !view.Yours {
+	if view := postUpdate("<script>x</script>\n\nWe are at it"); view.Updates[0].Tickets != 3 || view.UpdateDue.Sub(view.Updates[0].At) != 30*time.Minute || !view.Yours {
 		t.Errorf("%+v", view)
 	}
 	page := p.Body(t, "/continuity/status/page?language=de")
@@ -56,7 +56,7 @@ func TestAMajorIncidentFromItsRuleToItsReview(t *testing.T) {
 	p.Clock.Advance(time.Hour)
 	p.Transition(t, id, "resolved")
 	p.Clock.Advance(time.Hour)
-	if view := tell("It works"); view.Public || view.ReviewDue.IsZero() || !view.UpdateDue.IsZero() {
+	if view := postUpdate("It works"); view.Public || view.ReviewDue.IsZero() || !view.UpdateDue.IsZero() {
 		t.Errorf("%+v", view)
 	}
 	if board := apptest.Get[continuityapi.StatusBoard](t, p, "/continuity/status"); len(board.Past) != 1 || *board.Services[0].Availability != 99.861 {

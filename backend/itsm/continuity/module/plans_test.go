@@ -14,14 +14,14 @@ import (
 	continuityapi "holdfast/backend/itsm/continuity/httpapi"
 )
 
-func planStep(t *testing.T, p *apptest.App, plan, title string, minutes int, more apptest.Fields) string {
+func createPlanStep(t *testing.T, p *apptest.App, plan, title string, minutes int, more apptest.Fields) string {
 	t.Helper()
 	fields := apptest.Fields{"of_plan": plan, "title": title, "step_minutes": minutes}
 	maps.Copy(fields, more)
 	return p.Create(t, "plan_step", fields)
 }
 
-func started(t *testing.T, p *apptest.App, plan string) string {
+func startExercise(t *testing.T, p *apptest.App, plan string) string {
 	t.Helper()
 	p.AwaitLists(t.Context())
 	return apptest.Post[api.RecordView](t, p, "/plans/"+plan+"/start", apptest.Fields{"occasion": "exercise"}).ID
@@ -31,12 +31,12 @@ func TestAPlanSaysWhatIsWrongWithIt(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	me, role := p.Actor().Person, p.Create(t, "plan_role", apptest.Fields{"title": "Servers"})
 	inner := p.Create(t, "plan", apptest.Fields{"title": "Basics"})
-	planStep(t, p, inner, "Network", 60, nil)
-	planStep(t, p, inner, "Storage", 45, nil)
+	createPlanStep(t, p, inner, "Network", 60, nil)
+	createPlanStep(t, p, inner, "Storage", 45, nil)
 	outer := p.Create(t, "plan", apptest.Fields{"title": "Data centre", "owner": me, "lead_role": role})
-	declare := planStep(t, p, outer, "Declare", 15, nil)
-	basics := planStep(t, p, outer, "Basics", 0, apptest.Fields{"includes": inner, "step_after": []string{declare}})
-	database := planStep(t, p, outer, "Database", 140, apptest.Fields{"step_after": []string{basics}})
+	declare := createPlanStep(t, p, outer, "Declare", 15, nil)
+	basics := createPlanStep(t, p, outer, "Basics", 0, apptest.Fields{"includes": inner, "step_after": []string{declare}})
+	database := createPlanStep(t, p, outer, "Database", 140, apptest.Fields{"step_after": []string{basics}})
 
 	p.AssertRefused(t, "/records/"+declare+"/changes", apptest.EditBody(apptest.Fields{"op": "add", "field": "step_after", "value": database}),
 		"Database → Basics → Declare → Database. Do not let “Declare” wait for “Database”.")
@@ -69,38 +69,38 @@ func TestAPlanStartedApartIsOneEvent(t *testing.T) {
 	service := ana.Create(t, "service", apptest.Fields{"title": "Shop", "continuity_class": "critical"})
 	role := ana.Create(t, "plan_role", apptest.Fields{"title": "Servers", "held_by": ben.Actor().Person})
 	plan := ana.Create(t, "plan", apptest.Fields{"title": "Power", "owner": ana.Actor().Person, "lead_role": role, "restores": []string{service}})
-	call, boot := planStep(t, ana, plan, "Call", 10, nil), planStep(t, ana, plan, "Boot", 30, nil)
+	call, boot := createPlanStep(t, ana, plan, "Call", 10, nil), createPlanStep(t, ana, plan, "Boot", 30, nil)
 	if unproven := apptest.Get[continuityapi.Readiness](t, ana, "/continuity/readiness").Unproven; len(unproven) != 1 || !unproven[0].Planned {
 		t.Errorf("never exercised: %+v", unproven)
 	}
 	ana.Transition(t, plan, "in_force")
 	ben.WaitForStatus(t, plan, "in_force")
 	cem.WaitForStatus(t, plan, "in_force")
-	sharing := func(how string) {
+	setSync := func(how string) {
 		ben.Request(t, "POST", "/sync/"+how, nil)
 		cem.Request(t, "POST", "/sync/"+how, nil)
 	}
-	sharing("pause")
+	setSync("pause")
 	ana.Clock.Advance(72 * time.Hour)
 	ben.Edit(t, boot, apptest.Fields{"op": "add", "field": "step_after", "value": call})
 	cem.Edit(t, call, apptest.Fields{"op": "add", "field": "step_after", "value": boot})
-	extra := planStep(t, cem, plan, "Air the room", 70, nil)
+	extra := createPlanStep(t, cem, plan, "Air the room", 70, nil)
 	tick := func(p *apptest.App, event, step, text string, after time.Duration) {
 		ana.Clock.Advance(after)
 		apptest.Post[continuityapi.EventView](t, p, "/continuity/events/"+event+"/ticks", apptest.Fields{"step": step, "what": "done", "text": text})
 	}
-	bens := started(t, ben, plan)
+	bens := startExercise(t, ben, plan)
 	tick(ben, bens, call, "", 10*time.Minute)
-	cems := started(t, cem, plan)
+	cems := startExercise(t, cem, plan)
 	tick(cem, cems, call, "", time.Minute)
 	tick(cem, cems, extra, "", 0)
 	tick(ben, bens, boot, "No key for the rack", 54*time.Minute)
-	sharing("resume")
+	setSync("resume")
 	ben.WaitCommitted(t)
 	cem.WaitCommitted(t)
 
 	view := apptest.Get[continuityapi.EventView](t, ana, "/continuity/events/"+cems)
-	if len(view.Records) != 2 || len(view.Timeline) != 6 || view.Open != 0 || len(view.Steps[0].People) != 2 || started(t, ana, plan) != bens {
+	if len(view.Records) != 2 || len(view.Timeline) != 6 || view.Open != 0 || len(view.Steps[0].People) != 2 || startExercise(t, ana, plan) != bens {
 		t.Fatalf("%+v", view)
 	}
 	ana.Transition(t, bens, "cancelled")
@@ -118,10 +118,10 @@ func TestAPlanStartedApartIsOneEvent(t *testing.T) {
 		t.Errorf("after the exercise: %+v", ready)
 	}
 
-	// The circle that both closed is named, and stops nobody.
+	// The cycle that the two offline edits created is reported, but does not block the plan.
 	apptest.AssertContains(t, apptest.Get[continuityapi.PlanView](t, ana, "/plans/"+plan+"/course").Findings[0].Sentence, "wait for each other")
 	ana.Clock.Advance(time.Hour)
-	if next := apptest.Get[continuityapi.EventView](t, ana, "/continuity/events/"+started(t, ana, plan)); len(next.Records) != 1 || next.Open != 3 {
+	if next := apptest.Get[continuityapi.EventView](t, ana, "/continuity/events/"+startExercise(t, ana, plan)); len(next.Records) != 1 || next.Open != 3 {
 		t.Errorf("the next event: %+v", next)
 	}
 
@@ -136,7 +136,7 @@ func TestAPlanStartedApartIsOneEvent(t *testing.T) {
 	ana.WaitCommitted(t)
 	cem.CatchUpWith(t, ana)
 	fromPaper := apptest.Fields{"step": extra, "what": "done", "by": ben.Actor().Person}
-	view = apptest.Post[continuityapi.EventView](t, cem, "/continuity/events/"+started(t, cem, plan)+"/ticks", fromPaper)
+	view = apptest.Post[continuityapi.EventView](t, cem, "/continuity/events/"+startExercise(t, cem, plan)+"/ticks", fromPaper)
 	if line := view.Timeline[1]; line.By.Title != "Ben" || line.EnteredBy.Title != "Cem" {
 		t.Errorf("a requester enters what Ben did: %+v", line)
 	}

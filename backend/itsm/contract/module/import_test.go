@@ -10,7 +10,7 @@ import (
 	"holdfast/backend/core/waittest"
 )
 
-// A list of contracts as an office keeps it comes in, with suppliers that nobody has added yet, and the same list again changes nothing.
+// A typical office spreadsheet of contracts is imported with its new suppliers, and importing it again changes nothing.
 func TestAListOfContractsComesIn(t *testing.T) {
 	p := apptest.New(t)
 	list := strings.Join([]string{
@@ -18,8 +18,8 @@ func TestAListOfContractsComesIn(t *testing.T) {
 		"Reinigung;Northwave;01.02.2026;31.01.2028;3;er endet;1.200,00 €;monatlich;Läuft",
 		"Feuerlöscher;Brightline;01.02.2026;31.05.2027;3;;300,00;jährlich;Entwurf",
 	}, "\n")
-	if came := p.ImportTable(t, "contract", list, api.ImportCorrections{}); came.Result == nil || came.Result.Create["contract"] != 2 || came.Result.Create["supplier"] != 2 {
-		t.Fatalf("it did %+v %+v", came.Plan, came.Result)
+	if imported := p.ImportTable(t, "contract", list, api.ImportCorrections{}); imported.Result == nil || imported.Result.Create["contract"] != 2 || imported.Result.Create["supplier"] != 2 {
+		t.Fatalf("it did %+v %+v", imported.Plan, imported.Result)
 	}
 	var found api.RecordList
 	waittest.For(t, "the two imported contracts", func() (any, bool) {

@@ -9,7 +9,7 @@ import (
 	financeapi "holdfast/backend/itsm/finance/httpapi"
 )
 
-// Cases 21 and 22, from records.
+// Reference cases 21 and 22, computed from records.
 func TestABudgetAgainstWhatWasSpent(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	service := p.Create(t, "service", apptest.Fields{"title": "Billing"})

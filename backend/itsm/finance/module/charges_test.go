@@ -13,17 +13,17 @@ import (
 	reportingapi "holdfast/backend/itsm/reporting/httpapi"
 )
 
-// billed is a site whose service costs 100.00 a month from January on and is charged to Ward. Today is 10 March.
-type billed struct {
+// chargingSite is a site whose service costs 100.00 a month from January on and is charged to the customer Ward. Today is 10 March.
+type chargingSite struct {
 	*testing.T
 	p                       *apptest.App
 	service, contract, ward string
 }
 
-func billedSite(t *testing.T, options ...apptest.Option) billed {
+func newChargingSite(t *testing.T, options ...apptest.Option) chargingSite {
 	t.Helper()
 	p := apptest.New(t, append(options, apptest.FrozenAt(time.Date(2026, 1, 10, 10, 0, 0, 0, time.UTC)))...)
-	b := billed{T: t, p: p}
+	b := chargingSite{T: t, p: p}
 	b.service = b.p.Create(t, "service", apptest.Fields{"title": "Mail"})
 	b.contract = b.p.Create(t, "contract", apptest.Fields{
 		"title": "Hosting", "supplier": b.p.Create(t, "supplier", apptest.Fields{"title": "Brightline"}), "owner": b.p.Actor().Person,
@@ -36,34 +36,34 @@ func billedSite(t *testing.T, options ...apptest.Option) billed {
 	return b
 }
 
-func (b billed) link(from, as, to string) {
+func (b chargingSite) link(from, as, to string) {
 	apptest.Post[any](b.T, b.p, "/records/"+from+"/links", apptest.Fields{"as": as, "to": to})
 	b.p.WaitCommitted(b.T)
 }
 
-// months compares January to March of a report with three amounts.
-func (b billed) months(question, want string) {
+// assertMonths checks a report's amounts for January to March, given as three numbers separated by spaces.
+func (b chargingSite) assertMonths(query, want string) {
 	b.Helper()
 	b.p.WaitCommitted(b.T)
-	if got := monthsOf(b.T, b.p, question); got != want {
-		b.Errorf("%s is %s, want %s", question, got, want)
+	if got := monthlyAmounts(b.T, b.p, query); got != want {
+		b.Errorf("%s is %s, want %s", query, got, want)
 	}
 }
 
-func monthsOf(t *testing.T, p *apptest.App, question string) string {
+func monthlyAmounts(t *testing.T, p *apptest.App, query string) string {
 	t.Helper()
 	var amounts []string
-	for _, row := range apptest.Get[reportingapi.Report](t, p, "/reports/"+question+"&by=month&from=2026-01-01&to=2026-04-01").Rows {
+	for _, row := range apptest.Get[reportingapi.Report](t, p, "/reports/"+query+"&by=month&from=2026-01-01&to=2026-04-01").Rows {
 		amounts = append(amounts, strings.TrimSuffix(row.Text, ".00 EUR"))
 	}
 	return strings.Join(amounts, " ")
 }
 
 func TestAPriceAppliesFromItsDate(t *testing.T) {
-	b := billedSite(t)
+	b := newChargingSite(t)
 	b.p.Set(t, b.contract, "price", 120000)
 	b.p.Set(t, b.contract, "price", 12000)
-	b.months("charge?where=customer=Ward", "100 100 120")
+	b.assertMonths("charge?where=customer=Ward", "100 100 120")
 	apptest.AssertContains(t, b.p.Body(t, "/records/"+b.contract+"/billing-history"),
 		`"100.00 EUR · A month"`, `"from":"2026-03-10"`)
 	for _, one := range []struct {
@@ -71,28 +71,28 @@ func TestAPriceAppliesFromItsDate(t *testing.T) {
 		want string
 	}{{"2026-02-01T00:00:00Z", "100 120 120"}, {"2026-04-01T00:00:00Z", "100 100 100"}, {nil, "120 120 120"}} {
 		b.p.Set(t, b.contract, "price_from", one.from)
-		b.months("cost?", one.want)
+		b.assertMonths("cost?", one.want)
 	}
 	b.p.Edit(t, b.contract, apptest.Fields{"op": "archive"})
-	b.months("cost?", "120 120 0")
+	b.assertMonths("cost?", "120 120 0")
 	b.p.Edit(t, b.contract, apptest.Fields{"op": "restore"})
-	b.months("cost?", "120 120 120")
+	b.assertMonths("cost?", "120 120 120")
 }
 
 func TestCustomersShareOnlyTheMonthsInWhichTheyUsedAService(t *testing.T) {
-	b := billedSite(t)
+	b := newChargingSite(t)
 	lab := b.p.Create(t, "customer", apptest.Fields{"title": "Lab", "services": []string{b.service}})
-	b.months("charge?where=customer=Ward", "100 100 50")
+	b.assertMonths("charge?where=customer=Ward", "100 100 50")
 	b.p.Set(t, lab, "charged_from", "2026-02-01T00:00:00Z")
-	b.months("charge?where=customer=Ward", "100 50 50")
+	b.assertMonths("charge?where=customer=Ward", "100 50 50")
 	b.p.Edit(t, lab, apptest.Fields{"op": "remove", "field": "services", "value": b.service})
-	b.months("charge?where=customer=Lab", "0 50 0")
+	b.assertMonths("charge?where=customer=Lab", "0 50 0")
 	b.p.Edit(t, b.ward, apptest.Fields{"op": "archive"})
-	b.months("charge?where=customer=Ward", "100 50 0")
+	b.assertMonths("charge?where=customer=Ward", "100 50 0")
 }
 
 func TestHeadCountsAndTheSplitAreThoseOfEachMonth(t *testing.T) {
-	b := billedSite(t)
+	b := newChargingSite(t)
 	eva, tom := b.p.Create(t, "person", apptest.Fields{"title": "Eva", "department": "Ward"}), b.p.Create(t, "person", apptest.Fields{"title": "Tom", "department": "Ward"})
 	b.p.Create(t, "person", apptest.Fields{"title": "Ida", "department": "Ward"})
 	lab := b.p.Create(t, "customer", apptest.Fields{
@@ -101,7 +101,7 @@ func TestHeadCountsAndTheSplitAreThoseOfEachMonth(t *testing.T) {
 	})
 	budget := b.p.Create(t, "budget", apptest.Fields{"title": "Year", "service": b.service, "amount": 1,
 		"valid_from": "2026-01-01T00:00:00Z", "charged_by": "people"})
-	b.months("charge?where=customer=Ward", "75 75 75")
+	b.assertMonths("charge?where=customer=Ward", "75 75 75")
 	b.p.Clock.AdvanceDays(30)
 	b.p.Set(t, eva, "department", "Lab")
 	b.p.Edit(t, tom, apptest.Fields{"op": "archive"})
@@ -109,23 +109,23 @@ func TestHeadCountsAndTheSplitAreThoseOfEachMonth(t *testing.T) {
 	b.p.Edit(t, lab, apptest.Fields{"op": "add", "field": "members", "value": b.p.Create(t, "person", apptest.Fields{"title": "Guest"})})
 	apptest.AssertContains(t, b.p.ReportText(t, "charge?period=month&where=customer=Ward"), "|20.00 EUR|")
 	b.p.Set(t, budget, "charged_by", "equally")
-	b.months("charge?where=customer=Ward", "75 75 75")
+	b.assertMonths("charge?where=customer=Ward", "75 75 75")
 }
 
 func TestALinkIsDatedEvenIfItIsCommittedBeforeItsService(t *testing.T) {
-	b := billedSite(t)
+	b := newChargingSite(t)
 	chat := uuid.Must(uuid.NewV7())
 	covers := record.Mutation{Op: record.OpAdd, Field: record.FieldLinks, Value: record.Link{As: "covers", To: chat}.Value()}
 	b.p.CommitMutations(t, uuid.MustParse(b.contract), covers)
 	b.p.WaitCommitted(t)
 	apptest.Post[any](t, b.p, "/records/service", apptest.Fields{"id": chat, "fields": apptest.Fields{"title": "Chat"}})
-	b.months("cost?where=service=Mail", "100 100 50")
+	b.assertMonths("cost?where=service=Mail", "100 100 50")
 }
 
 func TestServicesOfAContractAreDatedFromWhicheverSideTheyAreLinked(t *testing.T) {
-	b := billedSite(t)
+	b := newChargingSite(t)
 	b.link(b.p.Create(t, "service", apptest.Fields{"title": "Chat"}), "covered_by", b.contract)
-	b.months("cost?where=service=Mail", "100 100 50")
+	b.assertMonths("cost?where=service=Mail", "100 100 50")
 
 	licence := b.p.Create(t, "licence", apptest.Fields{
 		"title": "DB", "program": "DB", "seats": 1, "price": 12000,
@@ -135,17 +135,17 @@ func TestServicesOfAContractAreDatedFromWhicheverSideTheyAreLinked(t *testing.T)
 	held := record.Mutation{Op: record.OpAdd, Field: record.FieldLinks,
 		Value: record.Link{As: "relates_to", To: uuid.MustParse(licence)}.Value()}
 	b.p.CommitMutations(t, files, held) // as older releases stored a link that was made on the service's page
-	b.months("cost?where=service=Files", "10 10 10")
+	b.assertMonths("cost?where=service=Files", "10 10 10")
 	b.p.Set(t, licence, "valid_until", "2027-12-31T00:00:00Z")
-	b.months("cost?where=service=Files", "10 10 10")
+	b.assertMonths("cost?where=service=Files", "10 10 10")
 	if _, err := b.p.Desk().Unlink(t.Context(), b.p.Actor(), files, "relates_to", uuid.MustParse(licence)); err != nil {
 		t.Fatal(err)
 	}
-	b.months("cost?where=service=Files", "10 10 0")
+	b.assertMonths("cost?where=service=Files", "10 10 0")
 }
 
 func TestWorkAndPartsCostWhatTheyCostOnTheirDay(t *testing.T) {
-	b := billedSite(t)
+	b := newChargingSite(t)
 	budget := b.p.Create(t, "budget", apptest.Fields{"title": "Year", "service": b.service, "amount": 1,
 		"valid_from": "2026-01-01T00:00:00Z", "hourly_rate": 5000})
 	cable := b.p.Create(t, "supply", apptest.Fields{"title": "Cable", "price": 200})
@@ -156,11 +156,11 @@ func TestWorkAndPartsCostWhatTheyCostOnTheirDay(t *testing.T) {
 	}
 	b.p.Set(t, budget, "hourly_rate", 6000)
 	b.p.Set(t, cable, "price", 300)
-	b.months("cost?", "100 152 163")
+	b.assertMonths("cost?", "100 152 163")
 }
 
 func TestAPriceRaisedOfflineLeavesPastMonthsAloneBeforeItIsSynced(t *testing.T) {
-	b := billedSite(t, apptest.Joinable())
+	b := newChargingSite(t, apptest.Joinable())
 	laptop := b.p.AddDesktop(t, "Ben")
 	laptop.CatchUpWith(t, b.p)
 	laptop.GoOffline(t)
@@ -169,8 +169,8 @@ func TestAPriceRaisedOfflineLeavesPastMonthsAloneBeforeItIsSynced(t *testing.T) 
 	if _, err := laptop.Desk().Change(t.Context(), laptop.Actor(), rise); err != nil {
 		t.Fatal(err)
 	}
-	apptest.AssertContains(t, monthsOf(t, laptop, "cost?"), "100 100 120")
+	apptest.AssertContains(t, monthlyAmounts(t, laptop, "cost?"), "100 100 120")
 	laptop.GoOnline(t)
 	laptop.WaitCommitted(t)
-	b.months("cost?", "100 100 120")
+	b.assertMonths("cost?", "100 100 120")
 }

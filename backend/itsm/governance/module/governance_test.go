@@ -17,7 +17,7 @@ import (
 	"holdfast/sync/node/nodetest"
 )
 
-// Cases 25 and 26.
+// Reference cases 25 and 26.
 func TestARiskUnderItsControlsAndAlternatives(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	backup := p.Create(t, "control", apptest.Fields{"title": "Backup", "lowers": "risk_impact", "lowers_steps": 2})

@@ -11,49 +11,49 @@ import (
 	governanceapi "holdfast/backend/itsm/governance/httpapi"
 )
 
-func auditedSite(t *testing.T) audited {
+func newIndicatorSite(t *testing.T) indicatorSite {
 	t.Helper()
 	p := apptest.New(t, apptest.FrozenAt(time.Date(2026, 10, 20, 10, 0, 0, 0, time.UTC)))
-	return audited{T: t, p: p}
+	return indicatorSite{T: t, p: p}
 }
 
-func (a audited) testedControl(fields apptest.Fields) string {
-	id := a.make("control", fields)
-	a.make("evidence", apptest.Fields{"title": "Test", "of_control": id, "test_result": "passed", "tested_on": a.day(-1)})
+func (a indicatorSite) createTestedControl(fields apptest.Fields) string {
+	id := a.create("control", fields)
+	a.create("evidence", apptest.Fields{"title": "Test", "of_control": id, "test_result": "passed", "tested_on": a.day(-1)})
 	return id
 }
 
-func (a audited) lightOf(control string) governance.Light {
+func (a indicatorSite) lightOf(control string) governance.Light {
 	return apptest.Get[governanceapi.ControlView](a.T, a.p, "/controls/"+control+"?zone=UTC").Light
 }
 
 func TestRecordsWithoutDataDoNotPassAnIndicator(t *testing.T) {
-	a := auditedSite(t)
-	a.make("asset", apptest.Fields{"name": "LT-1", "class": "laptop", "patched_on": a.day(-1), "user": a.me()}, "in_use")
+	a := newIndicatorSite(t)
+	a.create("asset", apptest.Fields{"name": "LT-1", "class": "laptop", "patched_on": a.day(-1), "user": a.me()}, "in_use")
 	table := "Asset tag,Name,Class,Status\nS-1,Monitor,Screen,In use\n"
 	for i := range 9 {
 		table += fmt.Sprintf("A-%d,PC-%d,Laptop,In use\n", i, i)
 	}
-	a.imports("asset", table)
-	a.granted()
-	a.make("licence", apptest.Fields{"title": "CAD", "program": "CAD", "seats": 1})
-	a.make("budget", apptest.Fields{"title": "Year", "service": a.make("service", apptest.Fields{"title": "Fax"}), "amount": 100, "valid_from": a.day(-9)})
-	a.make("supplier", apptest.Fields{"title": "Slowpost"})
-	a.make("service_target", apptest.Fields{"title": "In time", "figure": "sla", "target": "95 %"})
-	a.make("risk", apptest.Fields{"title": "Flood"})
-	a.make("control", apptest.Fields{"title": "Never tested"})
-	audit := a.make("audit", apptest.Fields{"title": "Year", "audited_from": a.day(-9), "audited_until": a.day(0)})
-	a.make("finding", apptest.Fields{"title": "No second copy", "of_audit": audit})
-	apptest.Post[any](t, a.p, "/policies/"+a.make("policy", apptest.Fields{"title": "Passwords", "policy_text": "Twelve letters"})+"/versions", nil)
+	a.importTable("asset", table)
+	a.grantAccess()
+	a.create("licence", apptest.Fields{"title": "CAD", "program": "CAD", "seats": 1})
+	a.create("budget", apptest.Fields{"title": "Year", "service": a.create("service", apptest.Fields{"title": "Fax"}), "amount": 100, "valid_from": a.day(-9)})
+	a.create("supplier", apptest.Fields{"title": "Slowpost"})
+	a.create("service_target", apptest.Fields{"title": "In time", "figure": "sla", "target": "95 %"})
+	a.create("risk", apptest.Fields{"title": "Flood"})
+	a.create("control", apptest.Fields{"title": "Never tested"})
+	audit := a.create("audit", apptest.Fields{"title": "Year", "audited_from": a.day(-9), "audited_until": a.day(0)})
+	a.create("finding", apptest.Fields{"title": "No second copy", "of_audit": audit})
+	apptest.Post[any](t, a.p, "/policies/"+a.create("policy", apptest.Fields{"title": "Passwords", "policy_text": "Twelve letters"})+"/versions", nil)
 	for _, key := range []string{
 		"duties_apart", "licences_covered", "budgets_kept", "suppliers_reliable", "targets_reached", "risks_reviewed", "controls_tested",
 		"findings_closed", "policies_read",
 	} {
-		a.control = a.make("control", apptest.Fields{"title": key, "indicator": key})
-		a.shows(governance.Unlit, "true of 0 of 1, no data for 1")
+		a.control = a.create("control", apptest.Fields{"title": key, "indicator": key})
+		a.assertLight(governance.Unlit, "true of 0 of 1, no data for 1")
 	}
-	a.control = a.testedControl(apptest.Fields{"title": "Patching", "indicator": "assets_patched"})
-	a.shows(governance.Unlit, "true of 1 of 10, no data for 9", "PC-3")
+	a.control = a.createTestedControl(apptest.Fields{"title": "Patching", "indicator": "assets_patched"})
+	a.assertLight(governance.Unlit, "true of 1 of 10, no data for 9", "PC-3")
 	if light := a.lightOf(a.control); light != governance.Unlit {
 		t.Errorf("a passed test makes the control %s", light)
 	}
@@ -63,36 +63,36 @@ func TestRecordsWithoutDataDoNotPassAnIndicator(t *testing.T) {
 }
 
 func TestHavingNoFindingsCountsOnlyAfterAnAudit(t *testing.T) {
-	a := auditedSite(t)
-	byIndicator := a.testedControl(apptest.Fields{"title": "Reviewed", "indicator": "findings_closed"})
-	byList := a.make("control", apptest.Fields{"title": "Nothing open", "empty_list": "finding phase:open"})
+	a := newIndicatorSite(t)
+	byIndicator := a.createTestedControl(apptest.Fields{"title": "Reviewed", "indicator": "findings_closed"})
+	byList := a.create("control", apptest.Fields{"title": "Nothing open", "empty_list": "finding phase:open"})
 	apptest.AssertContains(t, fmt.Sprint(a.lightOf(byIndicator), " ", a.lightOf(byList)), "none none")
-	a.make("audit", apptest.Fields{"title": "Year", "audited_from": a.day(-9), "audited_until": a.day(0), "owner": a.me(), "sample_seed": "7"},
+	a.create("audit", apptest.Fields{"title": "Year", "audited_from": a.day(-9), "audited_until": a.day(0), "owner": a.me(), "sample_seed": "7"},
 		"under_way", "closed")
 	apptest.AssertContains(t, fmt.Sprint(a.lightOf(byIndicator), " ", a.lightOf(byList)), "green green")
 }
 
 func TestACountOfZeroPassesOnlyWhereThereAreTickets(t *testing.T) {
-	a := auditedSite(t)
-	control := a.make("control", apptest.Fields{"title": "Few reopened", "figure": "reopened", "figure_period": "30d", "target": "5"})
+	a := newIndicatorSite(t)
+	control := a.create("control", apptest.Fields{"title": "Few reopened", "figure": "reopened", "figure_period": "30d", "target": "5"})
 	apptest.AssertContains(t, fmt.Sprint(a.lightOf(control)), "none")
-	a.make("incident", apptest.Fields{"title": "VPN drops", "caller": a.me(), "channel": "phone"})
+	a.create("incident", apptest.Fields{"title": "VPN drops", "caller": a.me(), "channel": "phone"})
 	a.p.Clock.Advance(time.Minute)
 	apptest.AssertContains(t, fmt.Sprint(a.lightOf(control)), "green")
 }
 
 func TestTheWorstEvidenceWins(t *testing.T) {
-	a := auditedSite(t)
-	a.make("asset", apptest.Fields{"name": "LT-1", "class": "laptop", "patched_on": a.day(-90), "user": a.me()}, "in_use")
-	a.testedControl(apptest.Fields{"title": "Patch policy", "serves": []string{"A.8.8"}})
+	a := newIndicatorSite(t)
+	a.create("asset", apptest.Fields{"name": "LT-1", "class": "laptop", "patched_on": a.day(-90), "user": a.me()}, "in_use")
+	a.createTestedControl(apptest.Fields{"title": "Patch policy", "serves": []string{"A.8.8"}})
 	entries := apptest.Get[governanceapi.FrameworkCoverage](t, a.p, "/coverage/iso27001").Entries
 	entry := entries[slices.IndexFunc(entries, func(one governanceapi.CoveredEntry) bool { return one.Number == "A.8.8" })]
 	if entry.Light != governance.Red || entry.Controls[0].Light != governance.Green {
 		t.Errorf("a green control and red live evidence give %+v", entry)
 	}
-	restore := a.make("control", apptest.Fields{"title": "Restore"})
+	restore := a.create("control", apptest.Fields{"title": "Restore"})
 	for _, result := range []string{"failed", "passed"} {
-		a.make("evidence", apptest.Fields{"title": "Test", "of_control": restore, "test_result": result, "tested_on": a.day(0)})
+		a.create("evidence", apptest.Fields{"title": "Test", "of_control": restore, "test_result": result, "tested_on": a.day(0)})
 		a.p.Clock.Advance(time.Minute)
 	}
 	if light := a.lightOf(restore); light != governance.Red {

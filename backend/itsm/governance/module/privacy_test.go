@@ -39,12 +39,12 @@ func TestAPersonIsFoundGivenOutAndRemoved(t *testing.T) {
 	p.Attach(t, unrelated, "form.bin", "application/octet-stream", form)
 	p.Create(t, "processing", apptest.Fields{"title": "Desk", "processing_purpose": "Helping staff", "data_kept_for": "Three years"})
 	corrected := p.Create(t, "problem", apptest.Fields{"title": "Eva Lünd's mailbox"})
-	p.Attach(t, corrected, "letter.pdf", "application/pdf", letterTo(t, "Eva Lünd"))
+	p.Attach(t, corrected, "letter.pdf", "application/pdf", pdfLetter(t, "Eva Lünd"))
 	p.WaitCommitted(t)
 	p.Rename(t, uuid.MustParse(corrected), "A mailbox")
 	p.WaitCommitted(t)
-	said, places := placesOf(t, p, "person="+eva)
-	apptest.AssertContains(t, said, "login own", "tags named", "email own", "caller linked", "description wrote", "notes named",
+	summary, places := findPersonalData(t, p, "person="+eva)
+	apptest.AssertContains(t, summary, "login own", "tags named", "email own", "caller linked", "description wrote", "notes named",
 		"attachments named", "attachments filed", "attachments unread", "attachments named|title former")
 	apptest.AssertContains(t, p.Body(t, "/personal-data/file?person="+eva), "My salary slip", `download="staff.csv"`, `download="letter.pdf"`, `scan.png"`,
 		"Helping staff", "Three years", "Title, formerly")
@@ -67,15 +67,15 @@ func TestAPersonIsFoundGivenOutAndRemoved(t *testing.T) {
 	}
 }
 
-// placesOf finds somebody, and gives the places in words and those that can be removed.
-func placesOf(t *testing.T, p *apptest.App, query string) (said string, places []governanceapi.RemovedPlace) {
+// findPersonalData searches for a person's data. It returns a summary of all places found, and the places that can be erased.
+func findPersonalData(t *testing.T, p *apptest.App, query string) (summary string, places []governanceapi.RemovedPlace) {
 	t.Helper()
 	for _, place := range apptest.Get[governanceapi.PersonalData](t, p, "/personal-data?"+query).Places {
-		if said += place.Field + " " + place.How + "|"; place.Removable {
+		if summary += place.Field + " " + place.How + "|"; place.Removable {
 			places = append(places, governanceapi.RemovedPlace{Record: place.Record.ID, Field: place.Field, Item: place.Item, Former: place.How == "former"})
 		}
 	}
-	return said, places
+	return summary, places
 }
 
 func TestAFileGoesWithTheLastRecordThatHasIt(t *testing.T) {
@@ -87,7 +87,7 @@ func TestAFileGoesWithTheLastRecordThatHasIt(t *testing.T) {
 	}
 	ben.WaitCommitted(t)
 	ben.WaitForText(t, "/personal-data?also=Eva+Lund", `"mayRemove":true`)
-	_, places := placesOf(t, ben, "also=Eva+Lund")
+	_, places := findPersonalData(t, ben, "also=Eva+Lund")
 	ben.GoOffline(t)
 	for _, place := range places {
 		apptest.Post[any](t, ben, "/removals", apptest.Fields{"places": []governanceapi.RemovedPlace{place}, "why": "Asked for"})
@@ -98,7 +98,7 @@ func TestAFileGoesWithTheLastRecordThatHasIt(t *testing.T) {
 	})
 }
 
-func letterTo(t *testing.T, name string) []byte {
+func pdfLetter(t *testing.T, name string) []byte {
 	t.Helper()
 	letter := fpdf.New("P", "mm", "A4", "")
 	letter.SetFont("Helvetica", "", 11)
@@ -163,7 +163,7 @@ func TestTheHistoryHoldsAfterRemovalsAllAlongALongLog(t *testing.T) {
 	apptest.AssertContains(t, fmt.Sprintf("%+v %v", report, err), "Redacted:10 ", "<nil>")
 }
 
-// Areas guard their records in many ways: shut, signed, decided. None of that may stand in the way of an erasure.
+// Areas lock records that are closed, signed or decided. No such lock may block an erasure.
 func TestWhatIsOfferedForRemovalCanBeRemovedInEveryArea(t *testing.T) {
 	p := apptest.New(t, apptest.WithSample())
 	p.WaitCommitted(t)

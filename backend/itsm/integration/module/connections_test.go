@@ -83,20 +83,20 @@ func TestATokenHasItsRightsAndItsTime(t *testing.T) {
 	id := p.Create(t, "script_token", apptest.Fields{"title": "Backup", "acts_as": robot, "token_rights": "write", "token_until": p.Clock.Now().Add(time.Hour)})
 	token := apptest.Post[integrationapi.ConnectionSecret](t, p, "/connections/"+id+"/secret", apptest.Fields{}).Secret
 	p.WaitCommitted(t)
-	door := httptest.NewServer(gateway.Scripts(p.ScriptOf))
-	defer door.Close()
+	server := httptest.NewServer(gateway.Scripts(p.ScriptOf))
+	defer server.Close()
 	page, _ := os.ReadFile(testinput.Repository("build/docs/examples.md"))
 	script := exec.Command("bash", "-euo", "pipefail", "-c", strings.Join(regexp.MustCompile(`(?m)^    .*`).FindAllString(string(page), -1), "\n"))
-	script.Dir, script.Env = t.TempDir(), append(os.Environ(), "API="+door.URL+api.Base, "TOKEN="+token, "no_proxy=*")
-	said, err := script.CombinedOutput()
-	apptest.AssertContains(t, fmt.Sprintln(string(said), err), "Backup script: Exit code 12", "Backup failed", "signed by Holdfast <nil>")
+	script.Dir, script.Env = t.TempDir(), append(os.Environ(), "API="+server.URL+api.Base, "TOKEN="+token, "no_proxy=*")
+	output, err := script.CombinedOutput()
+	apptest.AssertContains(t, fmt.Sprintln(string(output), err), "Backup script: Exit code 12", "Backup failed", "signed by Holdfast <nil>")
 	if p.WaitCommitted(t); p.Services().Sync.Status().Decisions > 0 {
 		t.Error("the leader refuses what the script wrote")
 	}
 	answers := func(want int, method, path, token string) {
 		call, answer := httptest.NewRequest(method, api.Base+path, strings.NewReader(`{"fields": {"title": "X"}}`)), httptest.NewRecorder()
 		call.Header.Set("Authorization", "Bearer "+token)
-		if door.Config.Handler.ServeHTTP(answer, call); answer.Code != want {
+		if server.Config.Handler.ServeHTTP(answer, call); answer.Code != want {
 			t.Errorf("%s %s: %d %.200s", method, path, answer.Code, answer.Body)
 		}
 	}

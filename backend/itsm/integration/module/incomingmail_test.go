@@ -52,12 +52,12 @@ func portalLogin(t *testing.T, o *integrationtest.MailSite) func(address string)
 	browser := servePortal(t, o.App)
 	return func(address string) *visitor {
 		guest := browser()
-		guest.sees("sign-in/mail", "email="+address, "If we know")
+		guest.open("sign-in/mail", "email="+address, "If we know")
 		var link string
 		for _, m := range o.SMTP.Take(t) {
 			link += regexp.MustCompile(`sign-in/link/\w+`).FindString(m.Text)
 		}
-		guest.sees(link, "go", "How can we help?")
+		guest.open(link, "go", "How can we help?")
 		return guest
 	}
 }
@@ -99,7 +99,7 @@ func TestInternalMailStaysInternal(t *testing.T) {
 	if fmt.Sprint(replies) != "[On my way Thanks]" || len(notes) != 8 {
 		t.Errorf("replies %q, notes %q", replies, notes)
 	}
-	apptest.AssertOmits(t, portalLogin(t, o)("eva@k.example").sees("records/"+id, "", "It jams", "On my way"), "SECRET")
+	apptest.AssertOmits(t, portalLogin(t, o)("eva@k.example").open("records/"+id, "", "It jams", "On my way"), "SECRET")
 
 	p.Edit(t, id, apptest.Fields{"op": "transition", "to": "cancelled", "with": apptest.Fields{"cancel_reason": "Withdrawn"}})
 	p.WaitCommitted(t)
@@ -128,7 +128,7 @@ func TestMailTextIsShownAsWritten(t *testing.T) {
 		"Also 5*6*7\r\n\r\nOn 8 Dec 2026, IT <help@northlake.example> wrote:\r\n> Is it _new_?"))
 	apptest.AssertContains(t, markdown.Unescape(mailTo(t, o.Sent(t, 3), "ben@northlake.example").Text), "Also 5*6*7")
 	apptest.AssertContains(t, p.Body(t, "/records/"+id), "Is it _new_?")
-	portalLogin(t, o)("eva@k.example").sees("records/"+id, "text="+url.QueryEscape("# 8*9*10"),
+	portalLogin(t, o)("eva@k.example").open("records/"+id, "text="+url.QueryEscape("# 8*9*10"),
 		"__init__.py prints 2*3*4", "1) one<br> 5. five", "<details>", "Is it _new_?", "<p># 8*9*10</p>")
 }
 
@@ -222,10 +222,10 @@ func TestTheSecondRequesterFollowsAMergedTicket(t *testing.T) {
 	}
 	login := portalLogin(t, o)
 	tom := login("tom@k.example")
-	tom.sees("", "", "Network down")
-	apptest.AssertOmits(t, tom.sees("records/"+toms, "text=Second+floor",
+	tom.open("", "", "Network down")
+	apptest.AssertOmits(t, tom.open("records/"+toms, "text=Second+floor",
 		"INC-LYO-00003", "INC-LYO-00001", "own words", "Which floor?", "Old thread", "Second floor"),
 		"PRIVATE", "eva@")
-	apptest.AssertOmits(t, login("eva@k.example").sees("records/"+survivor, "", "PRIVATE answer to Eva"),
+	apptest.AssertOmits(t, login("eva@k.example").open("records/"+survivor, "", "PRIVATE answer to Eva"),
 		"own words", "of Uma", "Second floor", "tom@")
 }

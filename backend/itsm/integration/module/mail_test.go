@@ -104,7 +104,7 @@ func TestAMachineThatAnswersEveryReceiptGetsTen(t *testing.T) {
 	o.WaitForText(t, "/connections", "given for another server")
 }
 
-// BenchmarkMailBurst takes a thousand mails of as many senders from Dovecot.
+// BenchmarkMailBurst reads 1,000 mails from 1,000 senders from Dovecot.
 func BenchmarkMailBurst(b *testing.B) {
 	server, p := remotetest.StartIMAP(b), apptest.New(b)
 	for i := range 1000 * b.N {

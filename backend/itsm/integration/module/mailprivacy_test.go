@@ -27,7 +27,7 @@ func addBen(t *testing.T, o *integrationtest.MailSite) string {
 	return id
 }
 
-func letterWithParts(address, subject, text string, parts ...string) string {
+func multipartMessage(address, subject, text string, parts ...string) string {
 	boundary := uuid.NewString()
 	body := "--" + boundary + "\r\nContent-Type: text/plain\r\n\r\n" + text
 	for _, part := range parts {
@@ -52,9 +52,9 @@ func TestAForwardPublishesOnlyTheRequestersFilesUnderTheirName(t *testing.T) {
 	o.Create(t, "person", apptest.Fields{"title": "Cem", "email": cem, "roles": []string{"technician"}})
 	o.WaitCommitted(t)
 	const inline = "SECRET\r\n\r\n---------- Forwarded message ---------\r\nFrom: Fritz Kunde <fritz@k.example>\r\nDate: Monday\r\n\r\nIt jams"
-	original := mailPart(letterWithParts("Fritz Kunde <fritz@k.example>", "Scanner", "It jams", filePart("log.txt")))
+	original := mailPart(multipartMessage("Fritz Kunde <fritz@k.example>", "Scanner", "It jams", filePart("log.txt")))
 	forward := func(from, subject, text string, parts ...string) string {
-		return letterWithParts(from, "Fwd: "+subject, text, append(parts, filePart("salary.txt"))...)
+		return multipartMessage(from, "Fwd: "+subject, text, append(parts, filePart("salary.txt"))...)
 	}
 	cases := []struct{ raw, public string }{
 		{forward(benAtDesk, "Scanner", "SECRET", original), "[log.txt]"},
@@ -68,12 +68,12 @@ func TestAForwardPublishesOnlyTheRequestersFilesUnderTheirName(t *testing.T) {
 	fritz := portalLogin(t, o)("fritz@k.example")
 	for i, state := range o.Receive(t) {
 		path := "records/" + state.ID.String()
-		page := fritz.sees(path, "", "It jams", "Fritz Kunde")
+		page := fritz.open(path, "", "It jams", "Fritz Kunde")
 		apptest.AssertOmits(t, page, "SECRET", "salary.txt", ".eml", "Ben Agent")
 		var all, public []string
 		for _, file := range attachment.Of(state) {
 			all = append(all, file.Name)
-			if content := fritz.sees(path+"/attachments/"+file.ID.String()+"/content", ""); !strings.Contains(content, "<html") {
+			if content := fritz.open(path+"/attachments/"+file.ID.String()+"/content", ""); !strings.Contains(content, "<html") {
 				public = append(public, file.Name)
 			}
 		}
@@ -92,7 +92,7 @@ func TestMailOnAMergeTargetStaysWithOneRequester(t *testing.T) {
 	all := o.Receive(t, bertsMail)
 	target, merged := all[0].ID.String(), all[1].ID.String()
 	p.Set(t, target, "assignee", ben)
-	sentTo(t, o, 3)
+	sentByRecipient(t, o, 3)
 	o.Clock.Advance(agentMailSpacing)
 	p.Set(t, merged, "merged_into", target)
 	toBert := integrationtest.Message(benAtDesk, "To: "+bert+"\r\n"+inReplyTo(bertsMail), "BERT password")
@@ -109,20 +109,20 @@ func TestMailOnAMergeTargetStaysWithOneRequester(t *testing.T) {
 		}
 	}
 	o.Receive(t, integrationtest.Message(benAtDesk, "In-Reply-To: <"+notification+">", "BERT can wait"))
-	out := sentTo(t, o, 1)
+	out := sentByRecipient(t, o, 1)
 	apptest.AssertContains(t, out[bert], "BERT can wait")
 	apptest.AssertOmits(t, out[anna], "BERT")
 
 	login := portalLogin(t, o)
 	asAnna, asBert := login(anna), login(bert)
-	apptest.AssertOmits(t, asBert.sees("records/"+merged, "text=BERT+phone", "BERT password", "BERT is away", "BERT phone", "For both"), "ANNA")
-	apptest.AssertOmits(t, asAnna.sees("records/"+target, "", "ANNA password", "ANNA asks", "For both"), "BERT")
+	apptest.AssertOmits(t, asBert.open("records/"+merged, "text=BERT+phone", "BERT password", "BERT is away", "BERT phone", "For both"), "ANNA")
+	apptest.AssertOmits(t, asAnna.open("records/"+target, "", "ANNA password", "ANNA asks", "For both"), "BERT")
 
 	o.Receive(t, integrationtest.Message(bert, inReplyTo(bertsMail), "BERT by mail"))
 	p.Set(t, merged, "merged_into", nil)
 	o.Receive(t, integrationtest.Message(bert, inReplyTo(toBert), "BERT afterwards"))
-	apptest.AssertOmits(t, asAnna.sees("records/"+target, "", "ANNA password", "For both"), "BERT", "bert@")
-	asBert.sees("records/"+merged, "", "BERT afterwards")
+	apptest.AssertOmits(t, asAnna.open("records/"+target, "", "ANNA password", "For both"), "BERT", "bert@")
+	asBert.open("records/"+merged, "", "BERT afterwards")
 }
 
 func TestAnAgentsMailToTheDeskAloneIsANote(t *testing.T) {
@@ -156,10 +156,10 @@ func TestARequestersAnswerInAnInternalThreadResumesTheTicket(t *testing.T) {
 	if state := o.Receive(t, integrationtest.Message("eva@k.example", inReplyTo(toEva), "Still broken"))[0]; state.Text("status") != "in_progress" {
 		t.Errorf("the ticket is %s", state.Text("status"))
 	}
-	told := mailTo(t, o.Sent(t, 3), benAtDesk)
-	apptest.AssertContains(t, told.Text, "Eva answered", "Still broken")
-	apptest.AssertOmits(t, told.Text, "mentions")
-	if state := o.Receive(t, integrationtest.Message(benAtDesk, "In-Reply-To: <"+told.ID+">", "Again"))[0]; len(entriesOf(state, "replies")) > 0 {
+	notification := mailTo(t, o.Sent(t, 3), benAtDesk)
+	apptest.AssertContains(t, notification.Text, "Eva answered", "Still broken")
+	apptest.AssertOmits(t, notification.Text, "mentions")
+	if state := o.Receive(t, integrationtest.Message(benAtDesk, "In-Reply-To: <"+notification.ID+">", "Again"))[0]; len(entriesOf(state, "replies")) > 0 {
 		t.Errorf("the internal thread became public: %q", entriesOf(state, "replies"))
 	}
 }

@@ -26,7 +26,7 @@ func readThroughProxy(t *testing.T, server *remotetest.IMAP, respond func(comman
 	return p
 }
 
-func untilIncidents(t *testing.T, p *apptest.App, count int) {
+func waitForIncidents(t *testing.T, p *apptest.App, count int) {
 	t.Helper()
 	waittest.Equal(t, "the number of incidents", count, func() int { return p.Tables().For("incident").Len() })
 }
@@ -51,13 +51,13 @@ func TestAnUnreadableMessageIsReportedAndRetriedAndBlocksNothing(t *testing.T) {
 			})
 			p.WaitForText(t, "/connections", "A message cannot be read")
 			apptest.AssertContains(t, p.Body(t, "/connections"), "UID 2", "eva@k.example", "Damaged")
-			untilIncidents(t, p, 2)
+			waitForIncidents(t, p, 2)
 			if unread := server.Unread(t); unread != 1 {
 				t.Errorf("%d messages are unread, want only the damaged one", unread)
 			}
 			repaired.Store(true)
 			server.Deliver(t, integrationtest.Message("eva@k.example", "Subject: Fourth", "x"), imap.FlagSeen)
-			untilIncidents(t, p, 4)
+			waitForIncidents(t, p, 4)
 			waittest.For(t, "the connection to recover", func() (any, bool) {
 				page := p.Body(t, "/connections")
 				return page, !strings.Contains(page, "trouble")
@@ -80,7 +80,7 @@ func TestAThrottledMailboxWaitsAsLongAsTheServerAsks(t *testing.T) {
 		}
 		return ""
 	})
-	untilIncidents(t, p, 1)
+	waitForIncidents(t, p, 1)
 	if early.Load() > 0 {
 		t.Errorf("%d sign-ins during the back-off", early.Load())
 	}

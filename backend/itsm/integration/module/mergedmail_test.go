@@ -13,8 +13,9 @@ import (
 	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 )
 
-// sentTo lets the time of so many waiting deliveries come, and returns the raw mails by recipient.
-func sentTo(t *testing.T, o *integrationtest.MailSite, waiting int) map[string]string {
+// sentByRecipient waits for the given number of waiting deliveries, advances the clock until they are due, and returns the raw mails by
+// recipient.
+func sentByRecipient(t *testing.T, o *integrationtest.MailSite, waiting int) map[string]string {
 	t.Helper()
 	waittest.For(t, fmt.Sprintf("at least %d waiting deliveries", waiting), func() (any, bool) {
 		count := o.CountDeliveries("waiting")
@@ -37,12 +38,12 @@ func TestEveryRequesterOfMergedTicketsIsAnsweredSeparately(t *testing.T) {
 	o.Clock.Advance(time.Second)
 	merged := o.Receive(t, integrationtest.Message(tom, "Cc: cc@other.example\r\nSubject: Drive is gone", "Help"))[1].ID
 	p.Comment(t, target.String(), "replies", "Only for Eva")
-	sentTo(t, o, 3)
+	sentByRecipient(t, o, 3)
 
 	p.Merge(t, merged, target.String())
 	guide := p.AttachItem(t, target.String(), "guide.txt", "text/plain", []byte("Restart"))
 	apptest.Post[ticketapi.TicketView](t, p, "/tickets/"+target.String()+"/reply", apptest.Fields{"text": "We are on it", "files": []string{guide}})
-	out := sentTo(t, o, 3)
+	out := sentByRecipient(t, o, 3)
 	apptest.AssertContains(t, out[eva], "We are on it", "[INC-LYO-00001] No network", "guide.txt")
 	apptest.AssertContains(t, out[tom], "We are on it", "[INC-LYO-00002] Drive is gone", "guide.txt")
 	apptest.AssertContains(t, out["cc@other.example"], "We are on it")
@@ -54,17 +55,17 @@ func TestEveryRequesterOfMergedTicketsIsAnsweredSeparately(t *testing.T) {
 	integrationtest.Connect(t, p, "portal", apptest.Fields{})
 	browser := servePortal(t, p)
 	asEva, asTom := signedInByMail(t, o, browser, eva), signedInByMail(t, o, browser, tom)
-	asEva.sees("records/"+target.String(), "text=Call+me+at+home")
-	asTom.sees("records/"+merged.String(), "text=Any+news")
+	asEva.open("records/"+target.String(), "text=Call+me+at+home")
+	asTom.open("records/"+merged.String(), "text=Any+news")
 	service := p.Create(t, "service", apptest.Fields{"title": "Network"})
 	p.Edit(t, target.String(), apptest.Fields{"op": "transition", "to": "resolved", "with": apptest.Fields{
 		"service": service, "resolution_code": "solved", "resolution_text": "Switch replaced",
 	}})
-	out = sentTo(t, o, 2)
+	out = sentByRecipient(t, o, 2)
 	apptest.AssertContains(t, out[eva], "INC-LYO-00001 is resolved", "Switch replaced")
 	apptest.AssertContains(t, out[tom], "INC-LYO-00002 is resolved", "Switch replaced")
-	apptest.AssertOmits(t, out[eva]+asEva.sees("records/"+target.String(), ""), tom, mail.Read([]byte(answer)).ID, "Still gone", "Any news")
-	apptest.AssertOmits(t, out[tom]+asTom.sees("records/"+merged.String(), "", "We are on it", "Any news", "Switch replaced"), eva, "Call me")
+	apptest.AssertOmits(t, out[eva]+asEva.open("records/"+target.String(), ""), tom, mail.Read([]byte(answer)).ID, "Still gone", "Any news")
+	apptest.AssertOmits(t, out[tom]+asTom.open("records/"+merged.String(), "", "We are on it", "Any news", "Switch replaced"), eva, "Call me")
 
 	third := o.Receive(t, integrationtest.Message("zoe@k.example", "Subject: Me too", "x"))[2].ID
 	if done := p.Merge(t, third, target.String()); done.Refused != 1 || !strings.Contains(done.Reasons[0].Sentence, "Reopen") {

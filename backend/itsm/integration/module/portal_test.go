@@ -17,7 +17,7 @@ import (
 	"holdfast/backend/itsm/integration/integrationtest"
 )
 
-// visitor is a browser without scripts.
+// visitor is a browser with cookies and without scripts.
 type visitor struct {
 	http.Client
 	t       *testing.T
@@ -36,8 +36,8 @@ func servePortal(t *testing.T, p *apptest.App) func() *visitor {
 	}
 }
 
-// sees opens a page, or sends a form where there is one, and gives the page that comes.
-func (v *visitor) sees(page, form string, wanted ...string) string {
+// open loads a page, or posts form to it if that is not empty. It checks that the response contains the wanted strings and returns it.
+func (v *visitor) open(page, form string, wanted ...string) string {
 	v.t.Helper()
 	request, _ := http.NewRequest(map[bool]string{true: "GET", false: "POST"}[form == ""], v.address+page, strings.NewReader(form))
 	request.Header.Set("Content-Type", "application/x-www-form-urlencoded")
@@ -63,16 +63,16 @@ func TestThePortalShowsEachTheirOwn(t *testing.T) {
 	integrationtest.Connect(t, p, "portal", apptest.Fields{"portal_directory": connectDirectory(t, p, 3)})
 	browser := servePortal(t, p)
 	guest, colleague, other := browser(), browser(), browser()
-	guest.sees("report", "", "Sign in")
-	guest.sees("sign-in/mail", "email=stranger@k.example", "If we know")
-	guest.sees("sign-in/mail", "email=Eva@k.example", "If we know")
+	guest.open("report", "", "Sign in")
+	guest.open("sign-in/mail", "email=stranger@k.example", "If we know")
+	guest.open("sign-in/mail", "email=Eva@k.example", "If we know")
 	mails := o.SMTP.Take(t)
 	link := regexp.MustCompile(`sign-in/link/\w+`).FindString(mails[0].Text)
-	other.sees(link, "", "Go on")
-	guest.sees(link, "go", "What does not work?")
-	other.sees(link, "go", "was used")
+	other.open(link, "", "Go on")
+	guest.open(link, "go", "What does not work?")
+	other.open(link, "go", "was used")
 	for range 2 {
-		guest.sees("report", "once=1&title=<b>Scanner&text=<script>", "&lt;b&gt;Scanner", "&lt;script&gt;")
+		guest.open("report", "once=1&title=<b>Scanner&text=<script>", "&lt;b&gt;Scanner", "&lt;script&gt;")
 	}
 	if p.WaitCommitted(t); p.Tables().For("incident").Len() != 1 {
 		t.Fatal("a double click reports twice")
@@ -81,30 +81,30 @@ func TestThePortalShowsEachTheirOwn(t *testing.T) {
 	p.Comment(t, id, "notes", "She broke it")
 	p.Comment(t, id, "replies", "Which tray?")
 	p.Edit(t, id, apptest.Fields{"op": "transition", "to": "on_hold", "with": apptest.Fields{"hold_reason": "Asked back"}})
-	seen := guest.sees("records/"+id, "text=Tray+2", "Which tray?", "Tray 2", "In progress")
-	guest.sees("articles", "", "no such page")
+	seen := guest.open("records/"+id, "text=Tray+2", "Which tray?", "Tray 2", "In progress")
+	guest.open("articles", "", "no such page")
 
 	for _, wrong := range []string{"login=user1&password=", "login=user1&password=guess", "login=*1&password=" + remotetest.Password} {
-		colleague.sees("sign-in/directory", wrong, "is wrong")
+		colleague.open("sign-in/directory", wrong, "is wrong")
 	}
-	colleague.sees("sign-in/directory", "login=user1&password="+remotetest.Password, "Colleague")
-	colleague.sees("tickets", "", "Scanner", "Eva")
-	other.sees("sign-in/directory", "login=user2&password="+remotetest.Password, "User 2")
+	colleague.open("sign-in/directory", "login=user1&password="+remotetest.Password, "Colleague")
+	colleague.open("tickets", "", "Scanner", "Eva")
+	other.open("sign-in/directory", "login=user2&password="+remotetest.Password, "User 2")
 	p.WaitCommitted(t)
-	other.sees("tickets", "", "Nothing yet")
-	other.sees("records/"+id, "", "no such page")
-	other.sees("records/"+id, "text=x", "no such page")
-	if seen += other.sees("articles?q=vpn", "", "VPN at home"); strings.Contains(seen, "broke") || strings.Contains(seen, "admin") || len(mails) != 1 {
+	other.open("tickets", "", "Nothing yet")
+	other.open("records/"+id, "", "no such page")
+	other.open("records/"+id, "text=x", "no such page")
+	if seen += other.open("articles?q=vpn", "", "VPN at home"); strings.Contains(seen, "broke") || strings.Contains(seen, "admin") || len(mails) != 1 {
 		t.Errorf("%d links; it shows %s", len(mails), seen)
 	}
 	for range 5 {
-		other.sees("sign-in/directory", "login=user0&password=guess")
+		other.open("sign-in/directory", "login=user0&password=guess")
 	}
-	other.sees("sign-in/directory", "login=user0&password="+remotetest.Password, "too often")
+	other.open("sign-in/directory", "login=user0&password="+remotetest.Password, "too often")
 	p.Set(t, eva, "active", false)
-	guest.sees("records/"+id, "", "Mail me a link")
+	guest.open("records/"+id, "", "Mail me a link")
 	o.Clock.Advance(9 * time.Hour)
-	colleague.sees("", "", "Mail me a link")
+	colleague.open("", "", "Mail me a link")
 }
 
 func TestACutOffPortalTakesReports(t *testing.T) {
@@ -114,6 +114,6 @@ func TestACutOffPortalTakesReports(t *testing.T) {
 	first.Stop(t)
 	second.AwaitLists(t.Context())
 	browser := servePortal(t, second)()
-	browser.sees("sign-in/directory", "login=user1&password="+remotetest.Password, "User 1")
-	browser.sees("report", "title=No+line", "provisional", "-~")
+	browser.open("sign-in/directory", "login=user1&password="+remotetest.Password, "User 1")
+	browser.open("report", "title=No+line", "provisional", "-~")
 }

@@ -37,8 +37,8 @@ func announceFile(t *testing.T, p *apptest.App, id string, file attachment.File)
 func signedInByMail(t *testing.T, o *integrationtest.MailSite, browser func() *visitor, address string) *visitor {
 	t.Helper()
 	guest := browser()
-	guest.sees("sign-in/mail", "email="+address)
-	guest.sees(regexp.MustCompile(`sign-in/link/\w+`).FindString(o.SMTP.Take(t)[0].Text), "go")
+	guest.open("sign-in/mail", "email="+address)
+	guest.open(regexp.MustCompile(`sign-in/link/\w+`).FindString(o.SMTP.Take(t)[0].Text), "go")
 	return guest
 }
 
@@ -76,9 +76,9 @@ func TestAReplySendsItsFilesAndNeverThoseOfANote(t *testing.T) {
 
 	integrationtest.Connect(t, p, "portal", apptest.Fields{})
 	eva := signedInByMail(t, o, servePortal(t, p), "eva@k.example")
-	eva.sees("records/"+id, "", guide+`/content">guide.txt`, `<img src="/portal/records/`+id+"/attachments/"+shot)
-	eva.sees("records/"+id+"/attachments/"+guide+"/content", "", "Open it")
-	eva.sees("records/"+id+"/attachments/"+secret+"/content", "", "no such page")
+	eva.open("records/"+id, "", guide+`/content">guide.txt`, `<img src="/portal/records/`+id+"/attachments/"+shot)
+	eva.open("records/"+id+"/attachments/"+guide+"/content", "", "Open it")
+	eva.open("records/"+id+"/attachments/"+secret+"/content", "", "no such page")
 }
 
 func TestAReplyWaitsForAFileThatHasNotArrived(t *testing.T) {

@@ -12,7 +12,7 @@ import (
 
 func TestArticlesThatFitAreOfferedWithHowOftenTheyHelped(t *testing.T) {
 	p := apptest.New(t)
-	made := func(title, body string, publish bool) string {
+	createArticle := func(title, body string, publish bool) string {
 		t.Helper()
 		answer := p.Request(t, "POST", "/records/article", map[string]any{"fields": map[string]any{"title": title, "body": body}})
 		var article struct{ ID string }
@@ -27,10 +27,10 @@ func TestArticlesThatFitAreOfferedWithHowOftenTheyHelped(t *testing.T) {
 		}
 		return article.ID
 	}
-	vpn := made("VPN: when it drops", "Turn the Wi-Fi off and on. Pages load again after a second.", true)
-	made("VPN for guests", "Not finished yet.", false)
-	made("Printers", "A printer needs no VPN.", true)
-	fittingTo := func(text string) []knowledgeapi.FittingArticle {
+	vpn := createArticle("VPN: when it drops", "Turn the Wi-Fi off and on. Pages load again after a second.", true)
+	createArticle("VPN for guests", "Not finished yet.", false)
+	createArticle("Printers", "A printer needs no VPN.", true)
+	suggestionsFor := func(text string) []knowledgeapi.FittingArticle {
 		t.Helper()
 		var list knowledgeapi.FittingArticles
 		answer := p.Request(t, "GET", "/articles/fitting?text="+url.QueryEscape(text), nil)
@@ -39,20 +39,20 @@ func TestArticlesThatFitAreOfferedWithHowOftenTheyHelped(t *testing.T) {
 		}
 		return list.Articles
 	}
-	fitting := func() []knowledgeapi.FittingArticle { return fittingTo("VPN drops again") }
+	suggestions := func() []knowledgeapi.FittingArticle { return suggestionsFor("VPN drops again") }
 	waittest.For(t, "a suggested article", func() (any, bool) {
-		found := fitting()
+		found := suggestions()
 		return found, len(found) > 0
 	})
-	if found := fitting(); len(found) != 1 || found[0].Article.ID != vpn || found[0].Helped != 0 {
+	if found := suggestions(); len(found) != 1 || found[0].Article.ID != vpn || found[0].Helped != 0 {
 		t.Errorf("offered are %+v, want the published article about it alone", found)
 	}
-	if found := fittingTo("The plotter on the second floor gives blank pages since its toner was changed"); len(found) > 0 {
+	if found := suggestionsFor("The plotter on the second floor gives blank pages since its toner was changed"); len(found) > 0 {
 		t.Errorf("two words in passing have %q offered", found[0].Article.Title)
 	}
 	id := p.ReportIncident(t)
 	if answer := p.Request(t, "POST", "/records/"+id.String()+"/links", map[string]any{"as": "explained_in", "to": vpn}); answer.Code != 200 {
 		t.Fatal(answer.Code, answer.Body)
 	}
-	waittest.Equal(t, "how often the article helped", 1, func() int { return fitting()[0].Helped })
+	waittest.Equal(t, "how often the article helped", 1, func() int { return suggestions()[0].Helped })
 }

@@ -50,8 +50,8 @@ func sampleAlert(t *testing.T, name string) string {
 	return string(body)
 }
 
-// alerted posts calls, waits until the leader has dealt with all alerts, and gives the incidents.
-func alerted(t testing.TB, p *apptest.App, source monitoringapi.SourceToken, bodies ...string) []*record.State {
+// processAlerts posts webhook bodies, waits until the leader has handled every alert, and returns all incidents.
+func processAlerts(t testing.TB, p *apptest.App, source monitoringapi.SourceToken, bodies ...string) []*record.State {
 	t.Helper()
 	for _, body := range bodies {
 		if status := postAlert(p, source, body); status != http.StatusOK {
@@ -61,10 +61,10 @@ func alerted(t testing.TB, p *apptest.App, source monitoringapi.SourceToken, bod
 	waittest.For(t, "all alerts to be handled and committed", func() (any, bool) {
 		p.AwaitLists(t.Context())
 		table := p.Tables().For(alert.Kind)
-		owed := table.Having(map[string][]string{"handling": {alert.Unseen}})
-		owed = append(owed, table.Having(map[string][]string{"handling": {alert.Reported}, "status": {alert.Cleared}})...)
+		unhandled := table.Having(map[string][]string{"handling": {alert.Unseen}})
+		unhandled = append(unhandled, table.Having(map[string][]string{"handling": {alert.Reported}, "status": {alert.Cleared}})...)
 		pending := p.Store().PendingCount()
-		return fmt.Sprintf("%d unhandled alerts, %d tentative edits", len(owed), pending), len(owed) == 0 && pending == 0
+		return fmt.Sprintf("%d unhandled alerts, %d tentative edits", len(unhandled), pending), len(unhandled) == 0 && pending == 0
 	})
 	p.AwaitLists(t.Context())
 	if status := p.Services().Sync.Status(); status.Decisions > 0 {
@@ -73,7 +73,7 @@ func alerted(t testing.TB, p *apptest.App, source monitoringapi.SourceToken, bod
 	return p.Desk().Shelf().All("incident", nil)
 }
 
-func alertsBehind(t *testing.T, p *apptest.App, incident *record.State) monitoringapi.IncidentAlerts {
+func alertsOf(t *testing.T, p *apptest.App, incident *record.State) monitoringapi.IncidentAlerts {
 	t.Helper()
 	return apptest.Get[monitoringapi.IncidentAlerts](t, p, "/tickets/"+incident.ID.String()+"/alerts")
 }
@@ -84,7 +84,7 @@ func TestAlertsMakeOneIncidentAndEndIt(t *testing.T) {
 	p.Create(t, "site", apptest.Fields{"title": "Berlin", "code": "BER"})
 	database := p.Create(t, "asset", apptest.Fields{"name": "DB2", "class": "server"})
 	source := newSource(t, p)
-	// The samples happen yesterday.
+	// The dates in the samples are moved to yesterday.
 	sample := func(name string) string {
 		return strings.ReplaceAll(sampleAlert(t, name), "2026-12-08", p.Clock.Now().AddDate(0, 0, -1).UTC().Format(time.DateOnly))
 	}
@@ -92,28 +92,28 @@ func TestAlertsMakeOneIncidentAndEndIt(t *testing.T) {
 		t.Errorf("a wrong token gets %d", status)
 	}
 	p.AwaitLists(t.Context())
-	all := alerted(t, p, source, slices.Repeat([]string{sample("alertmanager-firing")}, 50)...)
-	if len(all) != 1 || alertsBehind(t, p, all[0]).Alerts[0].Count != 50 ||
+	all := processAlerts(t, p, source, slices.Repeat([]string{sample("alertmanager-firing")}, 50)...)
+	if len(all) != 1 || alertsOf(t, p, all[0]).Alerts[0].Count != 50 ||
 		all[0].Shown("priority").AsText() != "1" || all[0].Shown("service").AsRef().String() != service {
 		t.Fatalf("%d incidents, the first %+v", len(all), cmp.Or(all...))
 	}
-	all = alerted(t, p, source, sample("alertmanager-resolved"), sample("alertmanager-firing"))
+	all = processAlerts(t, p, source, sample("alertmanager-resolved"), sample("alertmanager-firing"))
 	past := apptest.Get[continuityapi.StatusBoard](t, p, "/continuity/status").Past
 	if len(all) != 1 || all[0].Shown("status").AsText() != "resolved" || len(past) != 1 || past[0].End.Sub(past[0].Start) != 27*time.Minute+30*time.Second {
 		t.Fatalf("%d incidents, the first %s, outages %+v", len(all), all[0].Shown("status").AsText(), past)
 	}
-	if all = alerted(t, p, newSource(t, p), sample("alertmanager-resolved"), sample("alertmanager-firing")); len(all) != 1 {
+	if all = processAlerts(t, p, newSource(t, p), sample("alertmanager-resolved"), sample("alertmanager-firing")); len(all) != 1 {
 		t.Fatal("an alert whose end came first made an incident")
 	}
 
-	disks := alerted(t, p, source, sample("alertmanager-grouped"))[1]
-	if got := alertsBehind(t, p, disks); got.Firing != 3 || got.Cleared != 1 || got.Unlisted != 2 ||
+	disks := processAlerts(t, p, source, sample("alertmanager-grouped"))[1]
+	if got := alertsOf(t, p, disks); got.Firing != 3 || got.Cleared != 1 || got.Unlisted != 2 ||
 		disks.Space.Site() != "BER" || disks.Shown("priority").AsText() != "1" {
 		t.Errorf("%+v in %s", got, disks.Space)
 	}
 	apptest.AssertContains(t, p.Body(t, "/records/"+database+"/links"), "/var on db2")
 	p.Edit(t, disks.ID.String(), apptest.Fields{"op": "append", "field": "notes", "value": apptest.Fields{"text": "I am at it"}})
-	disks = alerted(t, p, source, strings.ReplaceAll(sample("alertmanager-grouped"), "firing", "resolved"))[1]
+	disks = processAlerts(t, p, source, strings.ReplaceAll(sample("alertmanager-grouped"), "firing", "resolved"))[1]
 	if disks.Shown("status").AsText() != "new" || !slices.Equal(disks.Refs("mentioned"), []record.ID{p.Actor().Person}) {
 		t.Errorf("what somebody works on is %s, and %v are told", disks.Shown("status").AsText(), disks.Refs("mentioned"))
 	}
@@ -122,11 +122,11 @@ func TestAlertsMakeOneIncidentAndEndIt(t *testing.T) {
 func TestMergedIncidentsWaitForAllTheirAlerts(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	source := newSource(t, p)
-	alerted(t, p, source, "title=Fan")
-	all := alerted(t, p, source, "title=Heat")
+	processAlerts(t, p, source, "title=Fan")
+	all := processAlerts(t, p, source, "title=Heat")
 	p.Edit(t, all[1].ID.String(), apptest.Fields{"op": "set", "field": "merged_into", "value": all[0].ID})
-	for told, title := range []string{"Fan", "Heat"} {
-		if into := alerted(t, p, source, "state=clear&title="+title)[0]; into.Shown("status").AsText() != "new" || len(into.Refs("mentioned")) != told {
+	for wantMentions, title := range []string{"Fan", "Heat"} {
+		if into := processAlerts(t, p, source, "state=clear&title="+title)[0]; into.Shown("status").AsText() != "new" || len(into.Refs("mentioned")) != wantMentions {
 			t.Errorf("after %s it is %s, and %v are told", title, into.Shown("status").AsText(), into.Refs("mentioned"))
 		}
 	}
@@ -145,21 +145,21 @@ func TestAChangeSilencesAlertsForItsTime(t *testing.T) {
 	source := newSource(t, p)
 	p.Clock.Advance(30*time.Hour + time.Minute)
 	const trunk = "title=SIP+trunk+down&asset=pbx1"
-	if all := alerted(t, p, source, trunk); len(all) > 0 {
+	if all := processAlerts(t, p, source, trunk); len(all) > 0 {
 		t.Fatal("an incident in the window")
 	}
 	p.Clock.Advance(time.Hour)
 	p.RunJobs(t)
-	all := alerted(t, p, source)
+	all := processAlerts(t, p, source)
 	if len(all) != 1 {
 		t.Fatalf("%d incidents after the window", len(all))
 	}
 	p.Edit(t, all[0].ID.String(), apptest.Fields{"op": "transition", "to": "cancelled", "with": apptest.Fields{"cancel_reason": "Seems fine"}})
 	for want, calls := range [][]string{nil, {trunk}} {
 		p.Clock.Advance(time.Minute)
-		alerted(t, p, source, calls...)
+		processAlerts(t, p, source, calls...)
 		p.RunJobs(t)
-		if all = alerted(t, p, source); len(all) != want+1 {
+		if all = processAlerts(t, p, source); len(all) != want+1 {
 			t.Errorf("after %q there are %d incidents", calls, len(all))
 		}
 	}
@@ -171,25 +171,25 @@ func TestTwoNodesThatHearOneAlertMakeOneIncident(t *testing.T) {
 	second.CatchUpWith(t, first)
 	for _, name := range []string{"alertmanager-firing", "alertmanager-resolved"} {
 		signals, _ := alert.Read([]byte(sampleAlert(t, name)))
-		origin, heard := uuid.MustParse(path.Base(source.Path)), map[*apptest.App][]record.Draft{}
-		for _, node := range []*apptest.App{first, second} { // neither knows of the other's
-			heard[node], _ = monitoringservice.AlertEdits(node.Desk(), origin, node.Actor().Site, signals, node.Clock.Now())
+		origin, draftsByNode := uuid.MustParse(path.Base(source.Path)), map[*apptest.App][]record.Draft{}
+		for _, node := range []*apptest.App{first, second} { // each node prepares its edits before it sees the other's
+			draftsByNode[node], _ = monitoringservice.AlertEdits(node.Desk(), origin, node.Actor().Site, signals, node.Clock.Now())
 		}
-		for node, drafts := range heard {
+		for node, drafts := range draftsByNode {
 			if _, err := node.Store().Append(t.Context(), drafts...); err != nil {
 				t.Fatal(err)
 			}
 		}
 		second.WaitCommitted(t)
-		if all := alerted(t, first, source); len(all) != 1 || alertsBehind(t, first, all[0]).Alerts[0].Count != 2 {
+		if all := processAlerts(t, first, source); len(all) != 1 || alertsOf(t, first, all[0]).Alerts[0].Count != 2 {
 			t.Fatalf("%d incidents after %s", len(all), name)
 		}
 		second.CatchUpWith(t, first)
 	}
 }
 
-// storm gives calls with so many alerts each, of which no two belong together.
-func storm(calls, each int, status string) (bodies []string) {
+// alertStorm returns webhook bodies with the given number of unrelated alerts each.
+func alertStorm(calls, each int, status string) (bodies []string) {
 	for call := range calls {
 		alerts := make([]string, each)
 		for i := range alerts {
@@ -203,24 +203,24 @@ func storm(calls, each int, status string) (bodies []string) {
 func TestAStormStaysOnePage(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	source := newSource(t, p)
-	alerted(t, p, source, storm(1, 30, "firing")...)
-	if all := alerted(t, p, source, storm(2, 30, "firing")...); len(all) != 11 || alertsBehind(t, p, all[10]).Firing != 50 {
+	processAlerts(t, p, source, alertStorm(1, 30, "firing")...)
+	if all := processAlerts(t, p, source, alertStorm(2, 30, "firing")...); len(all) != 11 || alertsOf(t, p, all[10]).Firing != 50 {
 		t.Fatalf("%d incidents", len(all))
 	}
-	for _, incident := range alerted(t, p, source, storm(2, 30, "resolved")...) {
+	for _, incident := range processAlerts(t, p, source, alertStorm(2, 30, "resolved")...) {
 		if status := incident.Shown("status").AsText(); status != "resolved" {
 			t.Errorf("one is %s after the storm", status)
 		}
 	}
 }
 
-// From the first call until every alert has its incident.
+// BenchmarkAlertStorm measures the time from the first webhook call until every alert has its incident.
 func BenchmarkAlertStorm(b *testing.B) {
 	for _, size := range []struct{ calls, each int }{{10_000, 1}, {100, 100}, {1000, 100}} {
 		b.Run(fmt.Sprintf("%dx%d", size.calls, size.each), func(b *testing.B) {
 			for b.Loop() {
 				p := apptest.New(b)
-				b.ReportMetric(float64(len(alerted(b, p, newSource(b, p), storm(size.calls, size.each, "firing")...))), "incidents")
+				b.ReportMetric(float64(len(processAlerts(b, p, newSource(b, p), alertStorm(size.calls, size.each, "firing")...))), "incidents")
 				p.Stop(b)
 			}
 		})
@@ -235,20 +235,20 @@ func TestAFailingCheckIsAnOutage(t *testing.T) {
 	defer portal.Close()
 	service := p.Create(t, "service", apptest.Fields{"title": "Portal"})
 	p.Create(t, "check", apptest.Fields{"title": "Portal", "check_method": "http", "check_target": portal.URL, "severity": "critical", "service": service})
-	lookAfter := func(passed time.Duration) []*record.State {
-		alerted(t, p, monitoringapi.SourceToken{})
+	checkAfter := func(passed time.Duration) []*record.State {
+		processAlerts(t, p, monitoringapi.SourceToken{})
 		p.Clock.Advance(passed)
 		if err := p.RunJob(t.Context(), "checks"); err != nil {
 			t.Fatal(err)
 		}
-		return alerted(t, p, monitoringapi.SourceToken{})
+		return processAlerts(t, p, monitoringapi.SourceToken{})
 	}
-	if once, twice := lookAfter(0), lookAfter(time.Minute); len(once) != 0 || len(twice) != 1 {
+	if once, twice := checkAfter(0), checkAfter(time.Minute); len(once) != 0 || len(twice) != 1 {
 		t.Fatalf("%d incidents after one failure, %d after two", len(once), len(twice))
 	}
 	apptest.AssertContains(t, apptest.Get[monitoringapi.CheckBoard](t, p, "/checks").Checks[0].Sites[0].Why, "status 502")
 	status.Store(http.StatusOK)
-	if after := lookAfter(9 * time.Minute)[0].Shown("status").AsText(); after != "resolved" || apptest.Get[continuityapi.StatusBoard](t, p, "/continuity/status").Services[0].Down != 10 {
+	if after := checkAfter(9 * time.Minute)[0].Shown("status").AsText(); after != "resolved" || apptest.Get[continuityapi.StatusBoard](t, p, "/continuity/status").Services[0].Down != 10 {
 		t.Errorf("it is %s, with %+v", after, apptest.Get[continuityapi.StatusBoard](t, p, "/continuity/status"))
 	}
 }

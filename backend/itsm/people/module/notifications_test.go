@@ -34,7 +34,7 @@ func TestQuietHoursHoldAllButACall(t *testing.T) {
 		fields := apptest.Fields{"title": fmt.Sprint("Job ", i), "caller_name": "Eva", "channel": "phone", "assignee": me}
 		apptest.Post[api.RecordView](t, asBen, "/records/incident", apptest.Fields{"fields": fields})
 	}
-	grave := p.Create(t, "incident", apptest.Fields{"title": "All down", "caller_name": "Eva", "channel": "phone", "impact": "1", "urgency": "1"})
+	critical := p.Create(t, "incident", apptest.Fields{"title": "All down", "caller_name": "Eva", "channel": "phone", "impact": "1", "urgency": "1"})
 	var call string
 	for i, want := range []string{"ana@northlake.example}] You are called out", "ben@northlake.example}] Sie werden gerufen"} {
 		o.Clock.Advance(time.Duration(i) * 16 * time.Minute)
@@ -50,7 +50,7 @@ func TestQuietHoursHoldAllButACall(t *testing.T) {
 		t.Errorf("%+v", got)
 	}
 	o.Receive(t, integrationtest.Message("ben@northlake.example", "In-Reply-To: <"+call+">", "On it"))
-	apptest.AssertContains(t, p.Desk().Shelf().One(uuid.MustParse(grave)).Ref("assignee").String(), ben)
+	apptest.AssertContains(t, p.Desk().Shelf().One(uuid.MustParse(critical)).Ref("assignee").String(), ben)
 	o.Clock.Advance(time.Hour)
 	waittest.For(t, "at least 7 sent deliveries", func() (any, bool) {
 		count := o.CountDeliveries("sent")

@@ -35,7 +35,7 @@ func TestEditingARotaKeepsWhoIsOnCallAndNotifiesThoseAffected(t *testing.T) {
 	})
 	p.WaitCommitted(t)
 	view := func() peopleapi.RotaView { return apptest.Get[peopleapi.OnCall](t, p, "/on-call").Rotas[0] }
-	begun := func() string { // the calendar's shifts that have begun
+	startedShifts := func() string { // the shifts in the calendar that have started
 		var starts []string
 		now := "DTSTART:" + o.Clock.Now().UTC().Format("20060102T150405Z")
 		for event := range strings.SplitSeq(p.Body(t, "/on-call.ics"), "BEGIN:VEVENT") {
@@ -48,13 +48,13 @@ func TestEditingARotaKeepsWhoIsOnCallAndNotifiesThoseAffected(t *testing.T) {
 		}
 		return strings.Join(starts, " ")
 	}
-	past := begun()
+	past := startedShifts()
 	check := func(step, chain, members string) {
 		t.Helper()
 		p.WaitCommitted(t)
-		if got := view(); titlesOfRefs(got.Chain) != chain || titlesOfRefs(got.Members) != members || begun() != past {
+		if got := view(); titlesOfRefs(got.Chain) != chain || titlesOfRefs(got.Members) != members || startedShifts() != past {
 			t.Fatalf("%s: paged are %q, the order is %q, and the past is\n%s, not\n%s",
-				step, titlesOfRefs(got.Chain), titlesOfRefs(got.Members), begun(), past)
+				step, titlesOfRefs(got.Chain), titlesOfRefs(got.Members), startedShifts(), past)
 		}
 	}
 	check("as entered", "Cem Ben Ana", "Cem Ben Ana")
@@ -86,7 +86,7 @@ func TestEditingARotaKeepsWhoIsOnCallAndNotifiesThoseAffected(t *testing.T) {
 	o.Clock.Advance(time.Minute)
 	p.Set(t, ids["Cem"], "active", false)
 	o.Clock.Advance(time.Minute)
-	if got := view(); titlesOfRefs(got.Chain) != "Bob Ana" || !strings.HasPrefix(begun(), past) || !got.Shifts[0].End.Equal(handOver) {
-		t.Errorf("after the deactivation: %+v; the past is %s", got, begun())
+	if got := view(); titlesOfRefs(got.Chain) != "Bob Ana" || !strings.HasPrefix(startedShifts(), past) || !got.Shifts[0].End.Equal(handOver) {
+		t.Errorf("after the deactivation: %+v; the past is %s", got, startedShifts())
 	}
 }

@@ -12,8 +12,8 @@ import (
 	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 )
 
-// Two incidents of a day that say the same are proposed, become a problem with one step, and their callers hear of the workaround; who types the same again is
-// shown it.
+// Two similar incidents on one day are proposed as a problem. Its workaround is sent to their requesters and suggested to whoever
+// reports the same symptom.
 func TestFromSimilarIncidentsToAKnownError(t *testing.T) {
 	p := apptest.New(t)
 	me := p.Actor().Person.String()
@@ -30,46 +30,46 @@ func TestFromSimilarIncidentsToAKnownError(t *testing.T) {
 		t.Fatalf("proposed %+v", found)
 	}
 
-	made := apptest.Post[api.RecordView](t, p, "/problems/behind", map[string]any{"incidents": []string{found.Incidents[0].ID, found.Incidents[1].ID}})
+	problem := apptest.Post[api.RecordView](t, p, "/problems/behind", map[string]any{"incidents": []string{found.Incidents[0].ID, found.Incidents[1].ID}})
 	waittest.Equal(t, "the number of problem candidates", 0, func() int { return len(candidates()) })
 	if links := apptest.Get[api.LinkList](t, p, "/records/"+found.Incidents[0].ID+"/links").Links; len(links) != 1 ||
-		links[0].Record.ID != made.ID ||
+		links[0].Record.ID != problem.ID ||
 		links[0].As != "caused_by" {
 		t.Errorf("the incident's links are %+v", links)
 	}
 	for field, value := range map[string]string{"cause": "A timer", "workaround": "Dial in **again**"} {
-		apptest.Post[api.RecordView](t, p, "/records/"+made.ID+"/changes", map[string]any{"changes": []any{map[string]any{"op": "text", "field": field, "value": value}}})
+		apptest.Post[api.RecordView](t, p, "/records/"+problem.ID+"/changes", map[string]any{"changes": []any{map[string]any{"op": "text", "field": field, "value": value}}})
 	}
 	known := func(text, service string) []problemapi.KnownError {
 		return apptest.Get[problemapi.KnownErrorList](t, p, "/problems/known-errors?service="+service+"&text="+url.QueryEscape(text)).Errors
 	}
 	waittest.Equal(t, "the number of matching known errors", 1, func() int { return len(known("my VPN drops again", "")) })
-	if shown := known("", service.ID); len(shown) != 1 || !strings.Contains(shown[0].Workaround, "<strong>again</strong>") || shown[0].Problem.ID != made.ID {
+	if shown := known("", service.ID); len(shown) != 1 || !strings.Contains(shown[0].Workaround, "<strong>again</strong>") || shown[0].Problem.ID != problem.ID {
 		t.Errorf("of the service: %+v", shown)
 	}
 	if others := known("The coffee machine is broken", ""); len(others) != 0 {
 		t.Errorf("shown for something else: %+v", others)
 	}
 	sending := func() problemapi.WorkaroundView {
-		return apptest.Get[problemapi.WorkaroundView](t, p, "/problems/"+made.ID+"/workaround")
+		return apptest.Get[problemapi.WorkaroundView](t, p, "/problems/"+problem.ID+"/workaround")
 	}
 	if seen := sending(); len(seen.To) != 2 || seen.To[0].Caller == "" || seen.Told != 0 || !strings.Contains(seen.HTML, "<strong>again</strong>") {
 		t.Errorf("before it is sent, it reads %+v", seen)
 	}
-	if told := apptest.Post[problemapi.Told](t, p, "/problems/"+made.ID+"/workaround", map[string]any{}); told.Told != 2 {
-		t.Errorf("%d callers were told", told.Told)
+	if result := apptest.Post[problemapi.Told](t, p, "/problems/"+problem.ID+"/workaround", map[string]any{}); result.Told != 2 {
+		t.Errorf("%d callers were told", result.Told)
 	}
 	if seen := sending(); len(seen.To) != 0 || seen.Told != 2 {
 		t.Errorf("who was told is offered again: %+v", seen)
 	}
 	later := apptest.Post[api.RecordView](t, p, "/records/incident", apptest.CreateBody("title", "VPN down", "caller", me, "channel", "phone"))
-	apptest.Post[api.LinkList](t, p, "/records/"+later.ID+"/links", map[string]string{"as": "caused_by", "to": made.ID})
+	apptest.Post[api.LinkList](t, p, "/records/"+later.ID+"/links", map[string]string{"as": "caused_by", "to": problem.ID})
 	waittest.Equal(t, "the number of requesters to notify", 1, func() int { return len(sending().To) })
-	if told := apptest.Post[problemapi.Told](t, p, "/problems/"+made.ID+"/workaround", map[string]any{}); told.Told != 1 {
-		t.Errorf("%d callers were told, only the later one had not been", told.Told)
+	if result := apptest.Post[problemapi.Told](t, p, "/problems/"+problem.ID+"/workaround", map[string]any{}); result.Told != 1 {
+		t.Errorf("%d callers were told, only the later one had not been", result.Told)
 	}
-	if said := apptest.Get[ticketapi.TicketView](t, p, "/tickets/"+found.Incidents[1].ID).Conversation; len(said) != 1 ||
-		!strings.Contains(said[0].HTML, "again") {
-		t.Errorf("the caller reads %+v", said)
+	if conversation := apptest.Get[ticketapi.TicketView](t, p, "/tickets/"+found.Incidents[1].ID).Conversation; len(conversation) != 1 ||
+		!strings.Contains(conversation[0].HTML, "again") {
+		t.Errorf("the caller reads %+v", conversation)
 	}
 }

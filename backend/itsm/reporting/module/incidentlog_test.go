@@ -18,11 +18,12 @@ import (
 	reportingapi "holdfast/backend/itsm/reporting/httpapi"
 )
 
-// promisedInTheLog is the time to resolution that the test publishes for all priorities, around the clock.
-const promisedInTheLog = 48 * time.Hour
+// resolutionTarget is the SLA target that the test publishes for all priorities, around the clock.
+const resolutionTarget = 48 * time.Hour
 
-// straightFrom reckons figures by priority from the rows of the incident log alone: for each, the values that count in [from, to).
-func straightFrom(incidents [][]map[string]string, from, to time.Time) map[string]map[string][]float64 {
+// expectedMetrics computes metrics directly from the rows of the incident log. It returns the values that count in [from, to), by
+// metric and priority.
+func expectedMetrics(incidents [][]map[string]string, from, to time.Time) map[string]map[string][]float64 {
 	all := map[string]map[string][]float64{}
 	when := func(text string) time.Time {
 		at, _ := time.Parse("02-01-2006 15:04", text)
@@ -65,7 +66,7 @@ func straightFrom(incidents [][]map[string]string, from, to time.Time) map[strin
 			note("resolution", last, last.Sub(opened).Minutes())
 		}
 		ended := cmp.Or(resolved, turns[len(turns)-1]) // some are closed without being resolved
-		if due := opened.Add(promisedInTheLog); len(turns)%2 == 1 || ended.After(due) {
+		if due := opened.Add(resolutionTarget); len(turns)%2 == 1 || ended.After(due) {
 			note("sla", due, 0)
 		} else {
 			note("sla", ended, 100)
@@ -93,7 +94,7 @@ func TestFiguresEqualThoseStraightFromTheLog(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	policy := "label: Standard\nkind: incident\ndefault: true\ncalendar: always\npromises:\n"
 	for priority := range 5 {
-		policy += fmt.Sprintf("  - {priority: \"%d\", resolution: %.0f hours}\n", priority+1, promisedInTheLog.Hours())
+		policy += fmt.Sprintf("  - {priority: \"%d\", resolution: %.0f hours}\n", priority+1, resolutionTarget.Hours())
 	}
 	before, _ := p.Services().Config.File(t.Context(), "sla/standard.yaml", "")
 	if _, err := p.Services().Config.Edit(t.Context(), before.Path, policy, before.Commit); err != nil {
@@ -118,16 +119,16 @@ func TestFiguresEqualThoseStraightFromTheLog(t *testing.T) {
 		var written bytes.Buffer
 		_ = csv.NewWriter(&written).WriteAll(file)
 		p.Import(t, written.String())
-		compareFigures(t, p, incidents, time.Date(2016, 1, 1, 0, 0, 0, 0, time.UTC), 900)
+		compareMetrics(t, p, incidents, time.Date(2016, 1, 1, 0, 0, 0, 0, time.UTC), 900)
 		for range 10 {
-			compareFigures(t, p, incidents, time.Date(2016, 2, 29+random.IntN(8), 0, 0, 0, 0, time.UTC), 1+random.IntN(30))
+			compareMetrics(t, p, incidents, time.Date(2016, 2, 29+random.IntN(8), 0, 0, 0, 0, time.UTC), 1+random.IntN(30))
 		}
 	}
 }
 
-func compareFigures(t *testing.T, p *apptest.App, incidents [][]map[string]string, from time.Time, days int) {
+func compareMetrics(t *testing.T, p *apptest.App, incidents [][]map[string]string, from time.Time, days int) {
 	to := from.AddDate(0, 0, days)
-	for name, byPriority := range straightFrom(incidents, from, to) {
+	for name, byPriority := range expectedMetrics(incidents, from, to) {
 		path := "/reports/" + name + "?zone=UTC&by=priority&from=" + from.Format(time.DateOnly) + "&to=" + to.Format(time.DateOnly)
 		report := apptest.Get[reportingapi.Report](t, p, path+"&explain=true")
 		for _, row := range append(report.Rows, reportingapi.ReportRow{Value: report.Total, Count: len(report.Records)}) {

@@ -12,7 +12,7 @@ import (
 	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 )
 
-// On a Friday at 14:00 a mail comes, is answered at 14:30, and resolved on Monday at 09:00, after the clocks were put back.
+// A mail arrives on a Friday at 14:00, is answered at 14:30 and is resolved on Monday at 09:00, after summer time has ended.
 func TestFiguresOfClocksTargetsAndImprovements(t *testing.T) {
 	p := apptest.New(t, apptest.WithSite(apptest.Office), apptest.FrozenAt(apptest.OfficeStart))
 	service := p.Create(t, "service", apptest.Fields{"title": "Billing"})

@@ -12,14 +12,14 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-func resolveIt(t *testing.T, p *apptest.App, id record.ID) {
+func resolveInProgress(t *testing.T, p *apptest.App, id record.ID) {
 	t.Helper()
 	p.CommitMutations(t, id, apptest.StatusMutation("in_progress", "resolved", record.Pair{Field: "service", Value: record.Ref(id)},
 		record.Pair{Field: "resolution_code", Value: record.Text("solved")}, record.Pair{Field: "resolution_text", Value: record.Text("Renewed")}))
 }
 
-// closings counts how often a ticket was closed, and checks by whom.
-func closings(t *testing.T, p *apptest.App, id record.ID) int {
+// countClosures returns how often a ticket was closed, and checks that the system closed it each time.
+func countClosures(t *testing.T, p *apptest.App, id record.ID) int {
 	t.Helper()
 	changes, err := p.Store().History(t.Context(), id)
 	if err != nil {
@@ -44,28 +44,29 @@ func TestResolvedTicketsCloseOnceTenDaysAfterTheirResolution(t *testing.T) {
 	p.CommitMutations(t, major, record.Mutation{Op: record.OpSet, Field: ticket.FieldMajor, Value: record.Flag(true)})
 	for _, id := range []record.ID{plain, major, reopened} {
 		p.CommitMutations(t, id, apptest.StatusMutation("new", "in_progress"))
-		resolveIt(t, p, id)
+		resolveInProgress(t, p, id)
 	}
 	p.Clock.Advance(5 * day)
 	p.CommitMutations(t, reopened, apptest.StatusMutation("resolved", "in_progress"))
-	resolveIt(t, p, reopened)
-	p.CommitMutations(t, plain, record.Mutation{Op: record.OpSet, Field: "location", Value: record.Text("Cellar")}) // must not begin it anew
+	resolveInProgress(t, p, reopened)
+	// must not restart the ten days
+	p.CommitMutations(t, plain, record.Mutation{Op: record.OpSet, Field: "location", Value: record.Text("Cellar")})
 	p.Clock.Advance(5*day - time.Minute)
 	p.RunJobs(t)
-	if n := closings(t, p, plain); n != 0 {
+	if n := countClosures(t, p, plain); n != 0 {
 		t.Fatalf("closed %d times a minute before its time", n)
 	}
 	p.Clock.Advance(2 * time.Minute)
 	p.RunJobs(t)
 	for id, want := range map[record.ID]int{plain: 1, major: 0, reopened: 0} {
-		if n := closings(t, p, id); n != want {
+		if n := countClosures(t, p, id); n != want {
 			t.Errorf("closed %d times after ten days, want %d", n, want)
 		}
 	}
 	p.Clock.Advance(30 * day)
 	p.RunJobs(t)
 	for id, want := range map[record.ID]int{plain: 1, major: 0, reopened: 1} {
-		if n := closings(t, p, id); n != want {
+		if n := countClosures(t, p, id); n != want {
 			t.Errorf("closed %d times in the end, want %d", n, want)
 		}
 	}

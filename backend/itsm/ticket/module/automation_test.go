@@ -11,7 +11,7 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-const routing = `label: Signal troubles go to the network
+const routingRule = `label: Signal troubles go to the network
 when: [created, changed]
 if: {title: [zweitschlüssel]}
 then:
@@ -24,11 +24,11 @@ func TestAPublishedRuleActsOnceAndIsRehearsedOnWhatWasThere(t *testing.T) {
 	before := p.ReportIncident(t)
 	p.AwaitLists(t.Context())
 	const file = "automation/signal.yaml"
-	rehearsed, err := p.Services().Config.Rehearse(t.Context(), file, routing, false)
-	if err != nil || rehearsed.Records != 1 || rehearsed.Met != 1 || rehearsed.Examples[0].ID != before.String() {
-		t.Errorf("the ticket from before is met %+v, %v; want once", rehearsed, err)
+	dryRun, err := p.Services().Config.Rehearse(t.Context(), file, routingRule, false)
+	if err != nil || dryRun.Records != 1 || dryRun.Met != 1 || dryRun.Examples[0].ID != before.String() {
+		t.Errorf("the ticket from before is met %+v, %v; want once", dryRun, err)
 	}
-	p.PublishFile(t, file, routing)
+	p.PublishFile(t, file, routingRule)
 	p.Clock.Advance(time.Minute)
 	after := p.ReportIncident(t)
 	categoryOf := func(id record.ID) string {
@@ -48,7 +48,7 @@ func TestAPublishedRuleActsOnceAndIsRehearsedOnWhatWasThere(t *testing.T) {
 	}
 }
 
-const tapes = `label: Change the backup tapes
+const recurringTicket = `label: Change the backup tapes
 every: day
 at: "08:00"
 calendar: always
@@ -58,19 +58,19 @@ tags: [backup]
 
 func TestARecurringTicketComesOnceADayFromItsPublicationOn(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
-	p.PublishFile(t, "recurring/tapes.yaml", tapes)
+	p.PublishFile(t, "recurring/tapes.yaml", recurringTicket)
 	count := func() int {
 		t.Helper()
 		p.RunJobs(t)
 		return len(p.Tables().For(ticket.Request).Having(map[string][]string{"tags": {"backup"}}))
 	}
-	if made := count(); made != 0 {
-		t.Errorf("%d tickets are made for the time before the file was published", made)
+	if created := count(); created != 0 {
+		t.Errorf("%d tickets are made for the time before the file was published", created)
 	}
 	for day, want := range []int{1, 2} {
 		p.Clock.Advance(24 * time.Hour)
-		if made := count(); made != want {
-			t.Errorf("after %d days there are %d tickets, want %d", day+1, made, want)
+		if created := count(); created != want {
+			t.Errorf("after %d days there are %d tickets, want %d", day+1, created, want)
 		}
 	}
 }

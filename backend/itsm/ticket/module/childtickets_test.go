@@ -10,7 +10,7 @@ import (
 	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 )
 
-func partsOf(t *testing.T, p *apptest.App, id record.ID) []ticketapi.PartView {
+func childTickets(t *testing.T, p *apptest.App, id record.ID) []ticketapi.PartView {
 	t.Helper()
 	var list ticketapi.PartList
 	answer := p.Request(t, "GET", "/tickets/"+id.String()+"/parts", nil)
@@ -20,35 +20,36 @@ func partsOf(t *testing.T, p *apptest.App, id record.ID) []ticketapi.PartView {
 	return list.Parts
 }
 
-// A major incident has three reports, one of them over already: the others are resolved in one step, and go on as before once that is undone.
+// A major incident has three child tickets, one of them already cancelled. The others are resolved with it in one step, and undoing
+// that restores them.
 func TestAllOpenPartsOfATicketAreResolvedAtOnceAndThatIsUndone(t *testing.T) {
 	p := apptest.New(t)
-	major, first, second, over := p.ReportIncident(t), p.ReportIncident(t), p.ReportIncident(t), p.ReportIncident(t)
+	major, first, second, cancelled := p.ReportIncident(t), p.ReportIncident(t), p.ReportIncident(t), p.ReportIncident(t)
 	service := record.ID{1}
-	made := p.Request(t, "POST", "/records/service", map[string]any{"id": service.String(), "fields": map[string]any{"title": "Network"}})
-	if made.Code != 200 {
-		t.Fatalf("the service answered %d: %s", made.Code, made.Body)
+	created := p.Request(t, "POST", "/records/service", map[string]any{"id": service.String(), "fields": map[string]any{"title": "Network"}})
+	if created.Code != 200 {
+		t.Fatalf("the service answered %d: %s", created.Code, created.Body)
 	}
 	p.CommitMutations(t, major, record.Mutation{Op: record.OpSet, Field: "service", Value: record.Ref(service)})
-	for _, id := range []record.ID{first, second, over} {
+	for _, id := range []record.ID{first, second, cancelled} {
 		if answer := p.Request(t, "POST", "/records/"+id.String()+"/links", map[string]any{"as": "part_of", "to": major.String()}); answer.Code != 200 {
 			t.Fatalf("linking answered %d: %s", answer.Code, answer.Body)
 		}
 	}
-	p.CommitMutations(t, over, apptest.StatusMutation("new", "cancelled", record.Pair{Field: "cancel_reason", Value: record.Text("Twice")}))
+	p.CommitMutations(t, cancelled, apptest.StatusMutation("new", "cancelled", record.Pair{Field: "cancel_reason", Value: record.Text("Twice")}))
 	p.Settle(t)
-	if parts := partsOf(t, p, major); len(parts) != 3 || parts[0].Caller == "" || parts[0].Place == "" {
+	if parts := childTickets(t, p, major); len(parts) != 3 || parts[0].Caller == "" || parts[0].Place == "" {
 		t.Fatalf("%+v", parts)
 	}
 	path := "/tickets/" + major.String() + "/parts/answer"
-	wish := map[string]any{"text": "The switch was replaced", "resolve": "solved", "itself": true, "dry": true}
-	if plan := apptest.Post[api.ManyChanged](t, p, path, wish); plan.Changed != 3 || plan.Refused != 0 {
+	request := map[string]any{"text": "The switch was replaced", "resolve": "solved", "itself": true, "dry": true}
+	if plan := apptest.Post[api.ManyChanged](t, p, path, request); plan.Changed != 3 || plan.Refused != 0 {
 		t.Fatalf("%+v", plan)
 	}
-	delete(wish, "dry")
-	done := apptest.Post[api.ManyChanged](t, p, path, wish)
+	delete(request, "dry")
+	done := apptest.Post[api.ManyChanged](t, p, path, request)
 	for _, id := range []record.ID{major, first, second} {
-		page := pageOf(t, p, id)
+		page := ticketView(t, p, id)
 		if page.Status.Key != "resolved" || len(page.Conversation) != 1 || page.Conversation[0].Kind != "reply" {
 			t.Errorf("it is %s, and its caller heard %+v", page.Status.Key, page.Conversation)
 		}
@@ -59,7 +60,7 @@ func TestAllOpenPartsOfATicketAreResolvedAtOnceAndThatIsUndone(t *testing.T) {
 	}
 	p.WaitCommitted(t)
 	for _, id := range []record.ID{major, first, second} {
-		page := pageOf(t, p, id)
+		page := ticketView(t, p, id)
 		if page.Status.Key != "new" || len(page.Conversation) != 1 || !page.Conversation[0].TakenBack {
 			t.Errorf("it is %s again, and shows %+v", page.Status.Key, page.Conversation)
 		}

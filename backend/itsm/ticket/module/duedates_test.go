@@ -20,14 +20,14 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// dueIn gives how long after its making the list says that a ticket is due; zero while it is not listed.
+// dueIn returns the time from a ticket's creation to its due date, as the list shows it. It is zero while the ticket is not listed.
 func dueIn(p *apptest.App, id record.ID) time.Duration {
 	row, _ := p.Tables().Row(id)
 	return row.Due.Time().Sub(row.Created.Time()).Round(time.Minute)
 }
 
-// urgent makes the ticket one of the highest priority, whose clocks run by day and night.
-func urgent(t *testing.T, p *apptest.App, id record.ID) {
+// makeUrgent gives a ticket the highest priority, whose SLA runs around the clock, and waits until the list shows that.
+func makeUrgent(t *testing.T, p *apptest.App, id record.ID) {
 	t.Helper()
 	p.CommitMutations(t, id, record.Mutation{Op: record.OpSet, Field: trait.FieldImpact, Value: record.Text("1")},
 		record.Mutation{Op: record.OpSet, Field: trait.FieldUrgency, Value: record.Text("1")})
@@ -38,7 +38,7 @@ func TestListsFollowAPublishedServiceLevel(t *testing.T) {
 	p := apptest.New(t, apptest.Joinable())
 	other := p.AddDesktop(t, "Ben")
 	id := p.ReportIncident(t)
-	urgent(t, p, id)
+	makeUrgent(t, p, id)
 	waittest.Equal(t, "the time until the ticket is due", 15*time.Minute, func() time.Duration { return dueIn(other, id) })
 	file, err := p.Services().Config.File(t.Context(), "sla/standard.yaml", "")
 	if err != nil {
@@ -64,7 +64,7 @@ func TestListsFollowTheServiceLevelOfAService(t *testing.T) {
 	}
 	id := p.ReportIncident(t)
 	p.CommitMutations(t, id, record.Mutation{Op: record.OpSet, Field: trait.FieldService, Value: record.Ref(service.ID)})
-	urgent(t, p, id)
+	makeUrgent(t, p, id)
 	p.CommitMutations(t, service.ID, record.Mutation{Op: record.OpSet, Field: catalog.FieldSLA, Value: record.Text("critical")})
 	waittest.Equal(t, "the time until the ticket is due", 10*time.Minute, func() time.Duration { return dueIn(p, id) })
 }
@@ -74,7 +74,8 @@ func TestATicketThatIsRefusedLeavesListsAndSearch(t *testing.T) {
 	id := uuid.Must(uuid.NewV7())
 	_, err := p.Store().Append(t.Context(), record.Draft{Space: record.SiteSpace("LYO"), Author: p.Actor().Person, Mutations: []record.Mutation{
 		{Op: record.OpCreate, Record: id, Kind: ticket.Incident},
-		{Op: record.OpSet, Record: id, Field: trait.FieldTitle, Value: record.Text("Without a caller")}, // which every incident needs
+		// and no requester, which every incident needs
+		{Op: record.OpSet, Record: id, Field: trait.FieldTitle, Value: record.Text("Without a caller")},
 	}})
 	if err != nil {
 		t.Fatal(err)

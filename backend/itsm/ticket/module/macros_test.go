@@ -12,7 +12,7 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// Those of the starter are on the keys 1 to 3.
+// The macros of the starter configuration are bound to the keys 1 to 3.
 func TestAMacroChangesAndWritesOnManyTicketsAndIsTakenBackInOneStep(t *testing.T) {
 	p := apptest.New(t)
 	var offered api.Macros
@@ -26,23 +26,23 @@ func TestAMacroChangesAndWritesOnManyTicketsAndIsTakenBackInOneStep(t *testing.T
 	ids := []record.ID{p.ReportIncident(t), p.ReportIncident(t), p.ReportIncident(t)}
 	closed := ids[2]
 	p.CommitMutations(t, closed, apptest.StatusMutation("new", "cancelled", record.Pair{Field: "cancel_reason", Value: record.Text("Twice")}))
-	wish := map[string]any{"records": []string{ids[0].String(), ids[1].String(), closed.String()}, "action": "macro", "macro": taking.Key, "dry": true}
-	if plan := apptest.Post[api.ManyChanged](t, p, "/records/changes", wish); plan.Changed != 2 || plan.Refused != 1 || plan.Reasons[0].Records[0].ID != closed.String() {
+	request := map[string]any{"records": []string{ids[0].String(), ids[1].String(), closed.String()}, "action": "macro", "macro": taking.Key, "dry": true}
+	if plan := apptest.Post[api.ManyChanged](t, p, "/records/changes", request); plan.Changed != 2 || plan.Refused != 1 || plan.Reasons[0].Records[0].ID != closed.String() {
 		t.Errorf("the preview says %+v", plan)
 	}
-	delete(wish, "dry")
-	done := apptest.Post[api.ManyChanged](t, p, "/records/changes", wish)
+	delete(request, "dry")
+	done := apptest.Post[api.ManyChanged](t, p, "/records/changes", request)
 	me := p.Actor().Person
 	for _, id := range ids[:2] {
 		state, err := p.Store().View(id)
 		if err != nil {
 			t.Fatal(err)
 		}
-		said := state.Fields[trait.FieldReplies].Items
-		if state.Shown(trait.FieldStatus).AsText() != "in_progress" || state.Shown(trait.FieldAssignee).AsRef() != me || len(said) != 1 {
-			t.Fatalf("after the macro the ticket is %v for %v with %d replies", state.Shown(trait.FieldStatus), state.Shown(trait.FieldAssignee), len(said))
+		replies := state.Fields[trait.FieldReplies].Items
+		if state.Shown(trait.FieldStatus).AsText() != "in_progress" || state.Shown(trait.FieldAssignee).AsRef() != me || len(replies) != 1 {
+			t.Fatalf("after the macro the ticket is %v for %v with %d replies", state.Shown(trait.FieldStatus), state.Shown(trait.FieldAssignee), len(replies))
 		}
-		text := said[0].Value.AsNamed()[trait.ItemText].AsText()
+		text := replies[0].Value.AsNamed()[trait.ItemText].AsText()
 		if strings.Contains(text, "{") || !strings.Contains(text, state.Shown(trait.FieldTitle).AsText()) {
 			t.Errorf("it says %q", text)
 		}
@@ -60,8 +60,8 @@ func TestAMacroChangesAndWritesOnManyTicketsAndIsTakenBackInOneStep(t *testing.T
 func TestAMacroLeavesRecordsOfOtherKindsAsTheyAreAndSaysWhy(t *testing.T) {
 	p := apptest.New(t)
 	id := p.ReportIncident(t)
-	wish := map[string]any{"records": []string{id.String(), p.Actor().Person.String()}, "macro": "everybody-affected"}
-	done := apptest.Post[api.ManyChanged](t, p, "/records/changes", wish)
+	request := map[string]any{"records": []string{id.String(), p.Actor().Person.String()}, "macro": "everybody-affected"}
+	done := apptest.Post[api.ManyChanged](t, p, "/records/changes", request)
 	if done.Changed != 1 || done.Refused != 1 || !strings.Contains(done.Reasons[0].Sentence, "not for records of this kind") {
 		t.Errorf("%+v", done)
 	}

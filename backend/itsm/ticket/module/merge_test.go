@@ -15,7 +15,7 @@ import (
 	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 )
 
-func pageOf(t *testing.T, p *apptest.App, id record.ID) ticketapi.TicketView {
+func ticketView(t *testing.T, p *apptest.App, id record.ID) ticketapi.TicketView {
 	t.Helper()
 	var view ticketapi.TicketView
 	answer := p.Request(t, "GET", "/tickets/"+id.String(), nil)
@@ -25,36 +25,36 @@ func pageOf(t *testing.T, p *apptest.App, id record.ID) ticketapi.TicketView {
 	return view
 }
 
-func said(page ticketapi.TicketView) (texts []string) {
+func conversationTexts(page ticketapi.TicketView) (texts []string) {
 	for _, entry := range page.Conversation {
 		texts = append(texts, entry.Text)
 	}
 	return texts
 }
 
-func note(t *testing.T, p *apptest.App, id record.ID, text string) {
+func addNote(t *testing.T, p *apptest.App, id record.ID, text string) {
 	t.Helper()
 	if answer := p.Request(t, "POST", "/tickets/"+id.String()+"/note", map[string]any{"text": text}); answer.Code != 200 {
 		t.Fatalf("the note answered %d: %s", answer.Code, answer.Body)
 	}
 }
 
-// What hangs on a merged ticket, and what comes to it later, is shown with the one that stays, by its own path.
+// The attachments of a merged ticket, including later ones, are listed on the merge target but keep their own paths.
 func TestFilesOfAMergedTicketAreShownWithTheOneThatStays(t *testing.T) {
 	p := apptest.New(t)
-	stays, merged := p.ReportIncident(t), p.ReportIncident(t)
-	p.Attach(t, stays.String(), "mine.txt", "text/plain", []byte("1"))
+	target, merged := p.ReportIncident(t), p.ReportIncident(t)
+	p.Attach(t, target.String(), "mine.txt", "text/plain", []byte("1"))
 	p.Attach(t, merged.String(), "before.txt", "text/plain", []byte("2"))
-	if done := p.Merge(t, merged, stays.String()); done.Changed != 1 {
+	if done := p.Merge(t, merged, target.String()); done.Changed != 1 {
 		t.Fatalf("%+v", done)
 	}
 	p.WaitCommitted(t)
 	p.Attach(t, merged.String(), "later.txt", "text/plain", []byte("3"))
 	waittest.Equal(t, "the number of attachments", 3, func() int {
-		return len(apptest.Get[api.Attachments](t, p, "/records/"+stays.String()+"/attachments").Attachments)
+		return len(apptest.Get[api.Attachments](t, p, "/records/"+target.String()+"/attachments").Attachments)
 	})
-	for _, file := range apptest.Get[api.Attachments](t, p, "/records/"+stays.String()+"/attachments").Attachments {
-		on := stays.String()
+	for _, file := range apptest.Get[api.Attachments](t, p, "/records/"+target.String()+"/attachments").Attachments {
+		on := target.String()
 		if file.On != nil {
 			on = file.On.ID
 		}
@@ -67,38 +67,38 @@ func TestFilesOfAMergedTicketAreShownWithTheOneThatStays(t *testing.T) {
 	}
 }
 
-// Ben merges one ticket into another while Cem, who is cut off too, merges them the other way round and goes on with both.
+// While both are offline, Ben merges one ticket into another, and Cem merges them the other way round and adds notes to both.
 func TestTicketsMergedIntoEachOtherApartShowOneConversation(t *testing.T) {
 	p, ben, cem := apptest.NewOffice(t)
 	first, second := ben.ReportIncident(t), ben.ReportIncident(t)
 	cem.WaitForStatus(t, first.String(), "new")
 	cem.WaitForStatus(t, second.String(), "new")
 	cem.WaitCommitted(t)
-	apart := []*apptest.App{ben, cem}
-	for _, d := range apart {
+	offline := []*apptest.App{ben, cem}
+	for _, d := range offline {
 		d.GoOffline(t)
 	}
-	note(t, ben, first, "Restarted the switch")
+	addNote(t, ben, first, "Restarted the switch")
 	if done := ben.Merge(t, first, second.String()); done.Changed != 1 {
 		t.Fatalf("%+v", done)
 	}
 	p.Clock.Advance(time.Minute)
-	note(t, cem, first, "Called her back")
+	addNote(t, cem, first, "Called her back")
 	if done := cem.Merge(t, second, first.String()); done.Changed != 1 {
 		t.Fatalf("%+v", done)
 	}
 	p.Clock.Advance(time.Minute)
-	note(t, cem, second, "Cable replaced")
-	for _, d := range apart {
+	addNote(t, cem, second, "Cable replaced")
+	for _, d := range offline {
 		d.GoOnline(t)
 		d.WaitCommitted(t)
 	}
 	want := []string{"Restarted the switch", "Called her back", "Cable replaced"}
 	for _, d := range []*apptest.App{p, ben, cem} {
-		waittest.Equal(t, "the number of conversation entries", len(want), func() int { return len(said(pageOf(t, d, second))) })
-		stays, merged := pageOf(t, d, second), pageOf(t, d, first)
-		if !slices.Equal(said(stays), want) || stays.Status.Phase != "open" || len(stays.Merged) != 1 || len(stays.Parked)+len(merged.Parked) > 0 {
-			t.Errorf("what stays is %s and says %q; merged: %+v", stays.Status.Phase, said(stays), stays.Merged)
+		waittest.Equal(t, "the number of conversation entries", len(want), func() int { return len(conversationTexts(ticketView(t, d, second))) })
+		target, merged := ticketView(t, d, second), ticketView(t, d, first)
+		if !slices.Equal(conversationTexts(target), want) || target.Status.Phase != "open" || len(target.Merged) != 1 || len(target.Parked)+len(merged.Parked) > 0 {
+			t.Errorf("what stays is %s and says %q; merged: %+v", target.Status.Phase, conversationTexts(target), target.Merged)
 		}
 		if merged.Status.Phase != "merged" || merged.MergedInto == nil || merged.MergedInto.ID != second.String() {
 			t.Errorf("the other one is %s in %+v", merged.Status.Phase, merged.MergedInto)
@@ -108,31 +108,31 @@ func TestTicketsMergedIntoEachOtherApartShowOneConversation(t *testing.T) {
 		}
 	}
 
-	// Weeks later Cem sees that they were two matters after all.
+	// Cem later finds that they were separate issues after all.
 	if done := cem.Merge(t, first, nil); done.Changed != 1 {
 		t.Fatalf("%+v", done)
 	}
 	for id, alone := range map[record.ID][]string{first: want[:2], second: want[2:]} {
 		waittest.For(t, "the ticket to be open with its own conversation", func() (any, bool) {
-			page := pageOf(t, ben, id)
-			return fmt.Sprint(page.Status.Phase, said(page)), page.Status.Phase == "open" && len(said(page)) == len(alone)
+			page := ticketView(t, ben, id)
+			return fmt.Sprint(page.Status.Phase, conversationTexts(page)), page.Status.Phase == "open" && len(conversationTexts(page)) == len(alone)
 		})
-		if page := pageOf(t, ben, id); !slices.Equal(said(page), alone) || len(page.Merged) > 0 {
-			t.Errorf("apart again, one says %q", said(page))
+		if page := ticketView(t, ben, id); !slices.Equal(conversationTexts(page), alone) || len(page.Merged) > 0 {
+			t.Errorf("apart again, one says %q", conversationTexts(page))
 		}
 	}
 }
 
 func TestTheWorkOfAMergedTicketGoesOnInTheOneThatStays(t *testing.T) {
 	p := apptest.New(t)
-	stays, merged := p.ReportIncident(t), p.ReportIncident(t)
+	target, merged := p.ReportIncident(t), p.ReportIncident(t)
 	p.Create(t, "task", map[string]any{"title": "Fetch the ladder", "task_for": merged.String()})
 	p.Create(t, "visit", map[string]any{
 		"title": "Lamp", "visit_for": merged.String(), "technician": p.Actor().Person.String(), "parts": []string{"2 × Bulb"},
 	})
-	note(t, p, merged, "Called her back")
-	p.Merge(t, merged, stays.String())
-	path := "/records/" + stays.String()
+	addNote(t, p, merged, "Called her back")
+	p.Merge(t, merged, target.String())
+	path := "/records/" + target.String()
 	waittest.For(t, "the parts of the merged ticket", func() (any, bool) {
 		parts := apptest.Get[ticketapi.JobVisits](t, p, path+"/visits").Parts
 		return parts, slices.Equal(parts, []string{"2 × Bulb"})
@@ -140,7 +140,7 @@ func TestTheWorkOfAMergedTicketGoesOnInTheOneThatStays(t *testing.T) {
 	if tasks := apptest.Get[api.TaskList](t, p, path+"/tasks").Tasks; len(tasks) != 1 || tasks[0].On.ID != merged.String() {
 		t.Errorf("the tasks are %+v", tasks)
 	}
-	if open, err := p.Desk().OpenTasks(stays); err != nil || open != 1 {
+	if open, err := p.Desk().OpenTasks(target); err != nil || open != 1 {
 		t.Errorf("%d tasks are open, %v; want 1", open, err)
 	}
 	apptest.AssertContainsVerbatim(t, p.PDFText(t, path+"/paper?notes=true", "merged"), "Fetch the ladder", "Called her back")

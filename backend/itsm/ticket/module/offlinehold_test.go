@@ -11,8 +11,8 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// Scenario 32: two devices put one ticket on hold and take it up again while neither is in touch, over the end of summer time. Whoever comes back first, all
-// replicas name one instant at which the promise is broken, and note once that it was.
+// Scenario 32: two offline devices put the same ticket on hold and resume it, across the end of summer time. Whichever syncs first, all
+// replicas compute the same due time and record the breach once.
 func TestAClockThatTwoDevicesStopApartRunsOutAtOneInstant(t *testing.T) {
 	t.Parallel()
 	hold := apptest.StatusMutation("in_progress", "on_hold", record.Pair{Field: trait.FieldHoldReason, Value: record.Text("caller")})
@@ -38,7 +38,7 @@ func TestAClockThatTwoDevicesStopApartRunsOutAtOneInstant(t *testing.T) {
 			a.Mutate(t, id, hold)
 			p.Clock.Advance(time.Hour)
 			b.Mutate(t, id, hold)
-			p.Clock.Advance(3 * 24 * time.Hour) // over the night of the change and a working day
+			p.Clock.Advance(3 * 24 * time.Hour) // past the end of summer time and one working day
 			b.Mutate(t, id, apptest.StatusMutation("on_hold", "in_progress"))
 			p.Clock.Advance(time.Hour)
 			a.Mutate(t, id, apptest.StatusMutation("on_hold", "in_progress"))
@@ -69,11 +69,11 @@ func TestAClockThatTwoDevicesStopApartRunsOutAtOneInstant(t *testing.T) {
 			p.Clock.Advance(due.Time().Sub(p.Clock.Now()) + time.Minute)
 			p.RunJobs(t)
 			waittest.For(t, "one breach on both desktops", func() (any, bool) {
-				onA := noted(t, a, id)
-				onB := noted(t, b, id)
+				onA := recordedBreaches(t, a, id)
+				onB := recordedBreaches(t, b, id)
 				return []any{onA, onB}, len(onA) == 1 && len(onB) == 1
 			})
-			if got := noted(t, p, id); len(got) != 1 {
+			if got := recordedBreaches(t, p, id); len(got) != 1 {
 				t.Errorf("noted are %v", got)
 			}
 		})

@@ -9,7 +9,7 @@ import (
 	"holdfast/app/apptest"
 )
 
-// Whoever looks for a caller in the list of tickets types the name, as a keyboard without umlauts has it, the address or the number on the telephone's display.
+// A list of tickets can be searched by a person's name (also typed without umlauts), e-mail address or phone number.
 func TestAListFindsTicketsByThePeopleOnThem(t *testing.T) {
 	p := apptest.New(t)
 	p.ImportTable(t, "person", "Name,E-mail,Phone\nJörg Weiß,joerg@lake.example,+49 30 5550147\nAna Lima,ana@lake.example,\n", api.ImportCorrections{})

@@ -32,21 +32,21 @@ func clocksOf(t *testing.T, p *apptest.App, id record.ID, now time.Time) map[sla
 
 func TestAStoppedClockKeepsTheVersionThatItStoppedUnder(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
-	p.PublishFile(t, "sla/standard.yaml", "label: Standard\nkind: incident\ndefault: true\npromises:\n"+promisesOf("4 hours", "24 hours"))
-	made, err := p.Desk().Create(t.Context(), p.Actor(), desk.Creation{Kind: ticket.Incident, Fields: map[string]record.Value{
+	p.PublishFile(t, "sla/standard.yaml", "label: Standard\nkind: incident\ndefault: true\npromises:\n"+slaTargets("4 hours", "24 hours"))
+	created, err := p.Desk().Create(t.Context(), p.Actor(), desk.Creation{Kind: ticket.Incident, Fields: map[string]record.Value{
 		"title": record.Text("No signal"), "caller_name": record.Text("Ben"), "channel": record.Text("phone"),
 	}})
 	if err != nil {
 		t.Fatal(err)
 	}
-	id := made.ID
+	id := created.ID
 	p.Clock.Advance(2 * time.Hour)
 	p.CommitMutations(t, id, record.Mutation{
 		Op: record.OpAppend, Field: trait.FieldReplies, Item: uuid.New(),
 		Value: record.Named(map[string]record.Value{trait.ItemText: record.Text("Look at the cable")}),
 	})
 	p.Clock.Advance(time.Hour)
-	p.PublishFile(t, "sla/standard.yaml", "label: Standard\nkind: incident\ndefault: true\npromises:\n"+promisesOf("1 hour", "2 hours"))
+	p.PublishFile(t, "sla/standard.yaml", "label: Standard\nkind: incident\ndefault: true\npromises:\n"+slaTargets("1 hour", "2 hours"))
 	p.Clock.Advance(time.Minute)
 	got := clocksOf(t, p, id, p.Clock.Now())
 	if c := got[sla.FirstResponse]; c.Condition != sla.Met || len(c.Breaches) > 0 || c.Deadline.Explanation.Target.String() != "4 hours" {
@@ -57,8 +57,8 @@ func TestAStoppedClockKeepsTheVersionThatItStoppedUnder(t *testing.T) {
 	}
 }
 
-// promisesOf promises the same for all priorities.
-func promisesOf(response, resolution string) string {
+// slaTargets returns the YAML list that gives every priority the same targets.
+func slaTargets(response, resolution string) string {
 	var lines strings.Builder
 	for _, priority := range []string{"1", "2", "3", "4", "5"} {
 		lines.WriteString("  - {priority: \"" + priority + "\", first_response: " + response + ", resolution: " + resolution + "}\n")
@@ -68,9 +68,9 @@ func promisesOf(response, resolution string) string {
 
 func TestStepsOfAServiceLevelAreNotedOnce(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
-	p.PublishFile(t, "sla/standard.yaml", "label: Standard\nkind: incident\ndefault: true\npromises:\n"+promisesOf("4 hours", "10 hours"))
+	p.PublishFile(t, "sla/standard.yaml", "label: Standard\nkind: incident\ndefault: true\npromises:\n"+slaTargets("4 hours", "10 hours"))
 	id := p.ReportIncident(t)
-	look := func(want int) {
+	assertReminders := func(want int) {
 		t.Helper()
 		p.RunJobs(t)
 		state, err := p.Store().Committed(id)
@@ -79,10 +79,10 @@ func TestStepsOfAServiceLevelAreNotedOnce(t *testing.T) {
 		}
 	}
 	p.Clock.Advance(6 * time.Hour)
-	look(0)
+	assertReminders(0)
 	p.PublishFile(t, "levels/standard.yaml", "keep_informed: true\n")
-	look(1)
-	told := func(want string) {
+	assertReminders(1)
+	assertNotices := func(want string) {
 		t.Helper()
 		notices := apptest.Get[ticketapi.ClockNotices](t, p, "/clock-notices")
 		got := ""
@@ -93,25 +93,26 @@ func TestStepsOfAServiceLevelAreNotedOnce(t *testing.T) {
 			t.Errorf("whoever has it is told %q, want %q", got, want)
 		}
 	}
-	told("")
+	assertNotices("")
 	p.CommitMutations(t, id, record.Mutation{Op: record.OpSet, Field: trait.FieldAssignee, Value: record.Ref(p.Actor().Person)})
 	p.AwaitLists(t.Context())
-	told("resolution 50%;")
+	assertNotices("resolution 50%;")
 	p.Clock.Advance(2 * time.Hour)
-	look(2)
-	told("resolution 75%;")
+	assertReminders(2)
+	assertNotices("resolution 75%;")
 }
 
 func TestWhatADraftWouldChangeForOpenTickets(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	const file = "sla/standard.yaml"
 	level := func(resolution string) string {
-		return "label: Standard\nkind: incident\ndefault: true\npromises:\n" + promisesOf("4 hours", resolution)
+		return "label: Standard\nkind: incident\ndefault: true\npromises:\n" + slaTargets("4 hours", resolution)
 	}
 	p.PublishFile(t, file, level("10 hours"))
 	p.ReportIncident(t)
 	p.AwaitLists(t.Context())
-	for resolution, want := range map[string][2]int{"10 hours": {0, 0}, "3 hours": {1, 0}, "90 hours": {0, 0}} { // the answer is due before the solution
+	// The first response is due before the resolution.
+	for resolution, want := range map[string][2]int{"10 hours": {0, 0}, "3 hours": {1, 0}, "90 hours": {0, 0}} {
 		got, err := ticketapi.PreviewSLAs(t.Context(), p.Services(), file, level(resolution), false)
 		if err != nil || got.Tickets != 1 || [2]int{got.Earlier, got.Later} != want {
 			t.Errorf("with %s: %+v, %v", resolution, got, err)

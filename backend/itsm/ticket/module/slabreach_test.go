@@ -17,8 +17,8 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// noted reads what was noted of a ticket's promises.
-func noted(t *testing.T, p *apptest.App, id record.ID) []ticket.Breach {
+// recordedBreaches returns the SLA breaches that are committed on a ticket.
+func recordedBreaches(t *testing.T, p *apptest.App, id record.ID) []ticket.Breach {
 	t.Helper()
 	state, err := p.Store().Committed(id)
 	if err != nil || state == nil {
@@ -42,17 +42,17 @@ func TestBrokenPromisesAreNotedOnceEach(t *testing.T) {
 		t.Fatalf("the starter configuration promises %d things", len(clocks))
 	}
 	p.RunJobs(t)
-	if got := noted(t, p, id); len(got) > 0 {
+	if got := recordedBreaches(t, p, id); len(got) > 0 {
 		t.Fatalf("noted before anything is due: %v", got)
 	}
 	p.Clock.Advance(next.Deadline.Due.Sub(p.Clock.Now()) + time.Minute)
 	p.RunJobs(t)
-	if got := noted(t, p, id); len(got) != 1 || got[0].Metric != string(next.Metric) {
+	if got := recordedBreaches(t, p, id); len(got) != 1 || got[0].Metric != string(next.Metric) {
 		t.Fatalf("noted are %v, want the %s", got, next.Metric)
 	}
-	p.Clock.Advance(60 * 24 * time.Hour) // the other clock runs out behind the one that is overdue already
+	p.Clock.Advance(60 * 24 * time.Hour) // the second target is breached while the ticket is already overdue
 	p.RunJobs(t)
-	if got := noted(t, p, id); len(got) != len(clocks) {
+	if got := recordedBreaches(t, p, id); len(got) != len(clocks) {
 		t.Errorf("noted are %v, want %d", got, len(clocks))
 	}
 	if parked, _, err := p.Store().Parked(t.Context(), ""); err != nil || len(parked) != 0 {
@@ -60,8 +60,8 @@ func TestBrokenPromisesAreNotedOnceEach(t *testing.T) {
 	}
 }
 
-// An import may bring thousands of tickets whose promises were broken long ago, and whose resolutions are long past: each is noted as it comes, or in large
-// steps, and then nothing is left to do.
+// An import can bring thousands of tickets that were breached or resolved long ago. Their breaches and closures are recorded with the
+// import, so the jobs have nothing left to do.
 func TestWhatComesInMassesIsDecidedInMasses(t *testing.T) {
 	const count = 1_500
 	p := apptest.New(t, apptest.Frozen())
@@ -87,17 +87,17 @@ func TestWhatComesInMassesIsDecidedInMasses(t *testing.T) {
 	p.Settle(t)
 	edits := func() uint64 { return p.Store().Frontier(record.SiteSpace("LYO")).Commit }
 	before := edits()
-	look := func() {
+	runJobs := func() {
 		t.Helper()
 		for range 2 {
 			p.RunJobs(t)
 		}
 	}
-	if look(); edits() != before {
+	if runJobs(); edits() != before {
 		t.Errorf("%d edits followed the import, want none", edits()-before)
 	}
 	p.Clock.Advance(30 * 24 * time.Hour)
-	if look(); edits()-before != count/3 {
+	if runJobs(); edits()-before != count/3 {
 		t.Errorf("%d edits followed a month later, want one for each ticket that was resolved yesterday, %d", edits()-before, count/3)
 	}
 	broken := 0

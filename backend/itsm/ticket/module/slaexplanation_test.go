@@ -38,7 +38,7 @@ func TestABriefHoldIsExplainedAsBriefAndACancelledTicketIsNotMet(t *testing.T) {
 		}
 	}
 	p.CommitMutations(t, late, apptest.StatusMutation("new", "in_progress"))
-	resolveIt(t, p, late)
+	resolveInProgress(t, p, late)
 	if clock := resolutionClock(t, p, late); clock.State != "breached" {
 		t.Errorf("resolved after 40 days: %+v", clock)
 	}

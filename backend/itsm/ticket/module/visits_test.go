@@ -38,7 +38,7 @@ func TestADayInTheFieldEndsInASignedReport(t *testing.T) {
 	p.Create(t, "task", map[string]any{"title": "Next week", "assignee": me, "start": time.Now().AddDate(0, 0, 7).Format(time.RFC3339)})
 
 	morning := time.Now().Add(-3 * time.Hour).Truncate(time.Minute)
-	if now := time.Now(); morning.Day() != now.Day() { // soon after midnight, the day in the field has hardly begun
+	if now := time.Now(); morning.Day() != now.Day() { // shortly after midnight, three hours ago is yesterday
 		morning = time.Date(now.Year(), now.Month(), now.Day(), 0, 0, 0, 0, now.Location())
 	}
 	clock := func(minutes int) string {
@@ -71,7 +71,7 @@ func TestADayInTheFieldEndsInASignedReport(t *testing.T) {
 	}
 
 	p.Attach(t, job, "drum.png", "image/png", apptest.PNG(t))
-	sign(t, p, job, "Zoë Łukasik", visits.Statement)
+	attachSignature(t, p, job, "Zoë Łukasik", visits.Statement)
 	report := "/records/" + job + "/visits/report?language=de&zone=Europe/Paris"
 	text := p.PDFText(t, report, "visit-report")
 	apptest.AssertContainsVerbatim(t, text, "Lyon office", "Einsatzbericht", "Zoë Łukasik", "1 h 5 min", "2 h 5 min", "Toner 26X", "Cleaned the drum.", "drum.png", "Unterschrift")
@@ -97,19 +97,19 @@ func TestADayInTheFieldEndsInASignedReport(t *testing.T) {
 	apptest.AssertContainsVerbatim(t, string(table), "Titel,Status", "Empty pages,Neu")
 }
 
-func sign(t *testing.T, p *apptest.App, id, signer, signed string) {
+func attachSignature(t *testing.T, p *apptest.App, id, signer, signed string) {
 	t.Helper()
 	content := apptest.PNG(t)
 	path := "/records/" + id + "/attachments/" + uuid.NewString()
-	wish := map[string]any{"name": "signature.png", "size": len(content), "media": "image/png"}
-	apptest.Call[api.Upload](t, p, http.MethodPut, path+"/upload", wish)
+	request := map[string]any{"name": "signature.png", "size": len(content), "media": "image/png"}
+	apptest.Call[api.Upload](t, p, http.MethodPut, path+"/upload", request)
 	apptest.Call[api.Upload](t, p, http.MethodPut, path+"/bytes", map[string]any{"offset": 0, "data": content})
-	wish["signer"] = signer
-	if answer := p.Request(t, http.MethodPost, path+"/attach", wish); answer.Code == http.StatusOK {
+	request["signer"] = signer
+	if answer := p.Request(t, http.MethodPost, path+"/attach", request); answer.Code == http.StatusOK {
 		t.Error("a signature under nothing is taken")
 	}
-	wish["signed"] = signed
-	apptest.Post[api.Attachments](t, p, path+"/attach", wish)
+	request["signed"] = signed
+	apptest.Post[api.Attachments](t, p, path+"/attach", request)
 }
 
 func TestAVisitReportNamesOnlyLinkedDevices(t *testing.T) {
