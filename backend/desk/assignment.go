@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"context"
 	"slices"
 
 	"holdfast/backend/engine/record"
@@ -51,4 +52,16 @@ func (d *Decider) assignmentTransition(r record.Reader, e *record.Edit, state *r
 		return nil
 	}
 	return []record.Mutation{{Op: record.OpTransition, Record: state.ID, Field: status, From: now, Value: record.Text(to), Seen: state.SeenIn(status)}}
+}
+
+// Claim assigns a ticket to the actor. expected is the assignee that the actor saw, or zero; if somebody else is faster, the leader
+// parks the claim. If the actor is already the assignee, as after a double click, nothing changes.
+func (d *Desk) Take(ctx context.Context, actor Actor, id, expected record.ID) (*record.State, error) {
+	state, err := d.store.View(id)
+	if err == nil && state != nil && actor.Person != (record.ID{}) && state.Shown(trait.FieldAssignee).AsRef() == actor.Person {
+		return state, nil
+	}
+	return d.Change(ctx, actor, Intent{Record: id, Action: "take", Mutations: []record.Mutation{{
+		Op: record.OpClaim, Field: trait.FieldAssignee, Value: record.Ref(actor.Person), Base: record.Ref(expected),
+	}}})
 }

@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
 )
 
 // withClearedFields adds mutations that clear the fields which KindRules.Cleared names for the last transition, unless the edit sets
@@ -49,4 +51,64 @@ func (d Transitions) withRestoredFields(state *record.State, mutations []record.
 		}
 	}
 	return mutations
+}
+
+// closingReasons are the fields that say how the work on a record ended. They are cleared when it is reopened.
+var closingReasons = []string{trait.FieldResolutionCode, trait.FieldResolutionText, trait.FieldCancelReason}
+
+// clearExpiredReasons clears the reasons of the state that a record leaves, so that the next hold or rejection needs its own. It also
+// clears the end of a hold that is over, and the closing reasons of a reopened record.
+func (d *Decider) clearExpiredReasons(r record.Reader, state *record.State, m *record.Mutation) []record.Mutation {
+	machine, ok := d.desk.MachineOf(state)
+	before, err := r.Committed(state.ID)
+	if !ok || err != nil || before == nil {
+		return nil
+	}
+	left, entered := machine.Required("", before.Shown(m.Field).AsText()), machine.Required("", m.Value.AsText())
+	var derived []record.Mutation
+	if len(state.Shown(trait.FieldHeldUntil)) > 0 && machine.Phase(m.Value.AsText()) != workflow.Paused {
+		derived = append(derived, record.Mutation{
+			Op: record.OpSet, Record: state.ID, Field: trait.FieldHeldUntil, Seen: state.SeenIn(trait.FieldHeldUntil),
+		})
+	}
+	reopened := IsFinalPhase(machine.Phase(before.Shown(m.Field).AsText())) && !IsFinalPhase(machine.Phase(m.Value.AsText()))
+	empty := func(field string) {
+		if !slices.Contains(entered, field) && len(state.Shown(field)) > 0 {
+			derived = append(derived, record.Mutation{Op: record.OpSet, Record: state.ID, Field: field, Seen: state.SeenIn(field)})
+		}
+	}
+	for _, field := range d.desk.hooks.fields.StateReasons {
+		if slices.Contains(left, field) {
+			empty(field)
+		}
+	}
+	for _, field := range closingReasons {
+		if reopened {
+			empty(field)
+		}
+	}
+	return derived
+}
+
+// withReasonsForUndo resends, on undo, the reasons that the earlier state requires and that the record still shows. The transition that
+// left that state may still be tentative, and clears them once it is decided.
+func (d Transitions) withReasonsForUndo(state *record.State, mutations []record.Mutation) []record.Mutation {
+	machine, ok := d.MachineOf(state)
+	if !ok {
+		return mutations
+	}
+	back := slices.Clone(mutations)
+	for i, m := range back {
+		if m.Op != record.OpTransition {
+			continue
+		}
+		for _, field := range machine.Required("", m.Value.AsText()) {
+			given := slices.ContainsFunc(m.With, func(pair record.Pair) bool { return pair.Field == field })
+			emptied := slices.Contains(d.hooks.fields.StateReasons, field) || slices.Contains(closingReasons, field)
+			if shown := state.Shown(field); emptied && !given && len(shown) > 0 {
+				back[i].With = append(slices.Clip(back[i].With), record.Pair{Field: field, Value: shown})
+			}
+		}
+	}
+	return d.withRestoredFields(state, back)
 }

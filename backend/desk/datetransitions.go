@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"holdfast/backend/core/clock"
-	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
@@ -70,39 +69,8 @@ func (d Timers) transitionDate(state *record.State, step workflow.Transition) ti
 	return sla.DateMeant(value.AsInstant().Time(), zone).Add(later).Midnight(zone)
 }
 
-// StampOf converts a time to a stamp, and the zero time to zero.
-func StampOf(at time.Time) clock.Stamp {
-	if at.IsZero() {
-		return 0
-	}
-	return clock.At(at)
-}
-
 // isDateTransitionObsolete reports whether a proposed transition is no longer due, because it was taken or its date was changed.
 func (d *Decider) isDateTransitionObsolete(state *record.State, e *record.Edit, received clock.Stamp) bool {
 	pending, due, _ := d.desk.Timers().DateTransitionEdit(state, min(e.Time, received).Time())
 	return !due || !pending.Mutations[0].Value.Equal(e.Mutations[0].Value)
-}
-
-// ZoneOf returns the time zone in which the leader decides about a space: that of its site, or UTC if the site has none.
-func (d *Desk) ZoneOf(space record.Space) *time.Location {
-	zone, _ := d.SiteZone(space.Site())
-	return zone
-}
-
-// SiteZone returns the time zone of the site with that code. If the site has none, it returns UTC and false.
-func (d *Desk) SiteZone(code string) (zone *time.Location, set bool) {
-	if code == "" {
-		return time.UTC, false
-	}
-	for _, id := range d.Having(identity.Site, nil) {
-		site, err := d.store.View(id)
-		if err != nil || site == nil || site.Shown(identity.FieldCode).AsText() != code {
-			continue
-		}
-		if zone, err := sla.ZoneNamed(site.Shown(identity.FieldZone).AsText()); err == nil {
-			return zone, true
-		}
-	}
-	return time.UTC, false
 }

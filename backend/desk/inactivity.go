@@ -59,14 +59,6 @@ func (d Automation) InactivityEdit(r record.Reader, state *record.State, now tim
 	return &made, next
 }
 
-// earlierNonZero returns the earlier of two instants, ignoring one that is zero.
-func earlierNonZero(a, b clock.Stamp) clock.Stamp {
-	if a == 0 || b != 0 && b < a {
-		return b
-	}
-	return a
-}
-
 // lastEditByPerson returns the origin of the latest edit that a person made on a record, or else that of its creation.
 func lastEditByPerson(state *record.State) record.Origin {
 	last := state.Created

@@ -1,9 +1,11 @@
 package desk
 
 import (
-	"holdfast/backend/core/clock"
+	"github.com/google/uuid"
+
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/sitemove"
+	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
 )
 
@@ -18,45 +20,75 @@ func (d *Desk) IsFinished(state *record.State) bool {
 	return phase == string(workflow.Closed) || phase == string(workflow.Resolved)
 }
 
-// PhaseMerged is the phase of a ticket that was merged into another one, whatever its own status is.
-const PhaseMerged = "merged"
-
-// MergedInto returns the ticket that one was merged into, or the zero id.
-func (d *Desk) MergedInto(state *record.State) record.ID {
-	return d.MergedIntoBy(d.Views(), state)
-}
-
-// MergedIntoBy is MergedInto for the records of one reader, such as committed state.
-func (d *Desk) MergedIntoBy(r record.Reader, state *record.State) record.ID {
-	if mergedInto := d.RulesOf(state.Kind).MergedInto; mergedInto != nil {
-		return mergedInto(r, state)
-	}
-	return record.ID{}
-}
-
-// IsWorkedOnElsewhere reports whether a record was moved to another site or merged into another one.
-func (d *Desk) IsWorkedOnElsewhere(r record.Reader, state *record.State) bool {
-	return sitemove.MovedTo(state) != "" || d.MergedIntoBy(r, state) != (record.ID{})
-}
-
 // IsActive reports whether a record is open or paused.
 func (d *Desk) IsActive(state *record.State) bool {
 	phase := d.PhaseOf(state)
 	return phase == string(workflow.Open) || phase == string(workflow.Paused)
 }
 
-// MergedFrom returns the records that were merged into one, directly or through others, oldest first.
-func (d *Desk) MergedFrom(state *record.State) ([]*record.State, error) {
-	if mergedFrom := d.RulesOf(state.Kind).MergedFrom; mergedFrom != nil {
-		return mergedFrom(d, state)
+// PhaseMutations records which phase a transition enters and when the record was resolved or closed, and counts reopenings.
+func (d Transitions) PhaseMarks(r record.Reader, e *record.Edit, state *record.State, m *record.Mutation) []record.Mutation {
+	machine, ok := d.MachineOf(state)
+	if !ok {
+		return nil
 	}
-	return nil, nil
+	before, err := r.Committed(state.ID)
+	if err != nil || before == nil {
+		return nil
+	}
+	from, to := machine.Phase(before.Shown(m.Field).AsText()), machine.Phase(m.Value.AsText())
+	if from == to {
+		return nil
+	}
+	set := func(field string, value record.Value) record.Mutation {
+		return record.Mutation{Op: record.OpSet, Record: state.ID, Field: field, Value: value, Seen: state.SeenIn(field)}
+	}
+	derived := []record.Mutation{{
+		Op: record.OpAppend, Record: state.ID, Field: trait.FieldPhases, Item: uuid.NewSHA1(state.ID, []byte(e.ID.String())),
+		Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(string(to))}),
+	}}
+	switch {
+	case to == workflow.Resolved:
+		derived = append(derived, set(trait.FieldResolvedAt, record.Instant(e.Time)))
+	case to == workflow.Closed:
+		derived = append(derived, set(trait.FieldClosedAt, record.Instant(e.Time)))
+	case from == workflow.Resolved:
+		derived = append(derived, set(trait.FieldResolvedAt, nil))
+		if e.Action != ActionUndo { // undoing a mistaken resolution is not a reopening
+			derived = append(derived, record.Mutation{Op: record.OpCount, Record: state.ID, Field: trait.FieldReopenCount, Delta: 1})
+		}
+	}
+	return derived
 }
 
-// Due returns a record's next deadline, or zero if it has none.
-func (d *Desk) Due(state *record.State) clock.Stamp {
-	if due := d.RulesOf(state.Kind).Due; due != nil {
-		return due(d, state)
+// IsFinalPhase reports whether a phase is resolved or closed.
+func IsFinalPhase(phase workflow.Phase) bool {
+	return phase == workflow.Resolved || phase == workflow.Closed
+}
+
+// Phase returns the phase of a state in a kind's workflow, or "".
+func (d *Desk) Phase(kind, state string) string {
+	machine, ok := d.Machine(kind)
+	if !ok {
+		return ""
 	}
-	return 0
+	return string(machine.Phase(state))
+}
+
+// PhaseMoved is the phase of a ticket that was moved to another site.
+const PhaseMoved = "moved"
+
+// PhaseOf returns the workflow phase of a record, PhaseMoved, PhaseMerged, or "" if its kind has no workflow.
+func (d *Desk) PhaseOf(state *record.State) string {
+	if d.Kinds().Has(state.Kind, trait.Movable) && sitemove.MovedTo(state) != "" {
+		return PhaseMoved
+	}
+	if d.MergedInto(state) != (record.ID{}) {
+		return PhaseMerged
+	}
+	kind, known := d.Kinds().Kind(state.Kind)
+	if !known {
+		return ""
+	}
+	return d.Phase(state.Kind, state.Shown(workflowField(kind)).AsText())
 }

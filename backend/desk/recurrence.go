@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/service/automation"
@@ -47,21 +46,6 @@ func (d Automation) wasConfiguredAt(key string, at time.Time) bool {
 		rules = rules.At(at)
 	}
 	return rules != nil && slices.ContainsFunc(rules.Recurring, func(recurring automation.Recurring) bool { return recurring.Key == key })
-}
-
-// SiteCodes returns named if it is not empty, and otherwise the sorted codes of all sites.
-func (d *Desk) SiteCodes(r record.Reader, named []string) []string {
-	if len(named) > 0 {
-		return named
-	}
-	var codes []string
-	for _, id := range d.Having(identity.Site, nil) {
-		if site, err := r.Committed(id); err == nil && site != nil && !site.Archived {
-			codes = append(codes, site.Shown(identity.FieldCode).AsText())
-		}
-	}
-	slices.Sort(codes)
-	return codes
 }
 
 func (d Automation) recurrenceDraft(recurring *automation.Recurring, site string, id record.ID) (record.Draft, error) {

@@ -169,3 +169,51 @@ func (d *Decider) deviceServesSite(r record.Reader, id record.DeviceID, site str
 func (d *Desk) IsMovable(kind string) bool {
 	return kind != task.Task && d.Kinds().Has(kind, trait.Movable)
 }
+
+// isArrival reports whether an edit creates a moved ticket at its new site.
+func isArrival(e *record.Edit) bool { return e.Action == ActionArrive && e.Author == (record.ID{}) }
+
+// ArrivalOrigin returns the old and the new id of a ticket that arrives from another site. Both are zero for any other edit.
+func ArrivalOrigin(e *record.Edit) (from, id record.ID) {
+	for i := range e.Mutations {
+		if m := &e.Mutations[i]; m.Field == sitemove.FieldMovedFrom {
+			from, _ = sitemove.MovedFrom(&record.State{Fields: map[string]record.Field{sitemove.FieldMovedFrom: {Values: []record.Held{{Value: m.Value}}}}})
+			return from, m.Record
+		}
+	}
+	return record.ID{}, record.ID{}
+}
+
+// WasMovedTo reports whether a ticket was moved to the site of a space.
+func WasSentTo(old *record.State, space record.Space) bool {
+	return old != nil && space == record.SiteSpace(sitemove.MovedTo(old))
+}
+
+// arrivesBeforeMove reports whether a ticket's arrival is up for decision while the edit that moved it is still tentative. That happens
+// after a recovery, when the cluster decides both again.
+func (d *Decider) arrivesBeforeMove(r record.Reader, e *record.Edit) (bool, error) {
+	from, _ := ArrivalOrigin(e)
+	old, err := r.Committed(from)
+	if err != nil || WasSentTo(old, e.Space) {
+		return false, err
+	}
+	view, err := d.desk.store.View(from)
+	return WasSentTo(view, e.Space), err
+}
+
+// refuseArrivalWithoutMove refuses the arrival of a ticket whose move is not committed, because a recovery lost it or another move won.
+// The edits of people at the new site must not keep waiting for it.
+func refuseArrivalWithoutMove(r record.Reader, e *record.Edit) (*record.Reason, error) {
+	if !isArrival(e) {
+		return nil, nil
+	}
+	from, _ := ArrivalOrigin(e)
+	old, err := r.Committed(from)
+	if err != nil || WasSentTo(old, e.Space) {
+		return nil, err
+	}
+	return &record.Reason{
+		Code:     "not_sent",
+		Sentence: "The move that brought this ticket here was not agreed in the end, so it is where it was before. What was said of it here waits for review.",
+	}, nil
+}

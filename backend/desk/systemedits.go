@@ -1,8 +1,11 @@
 package desk
 
 import (
+	"cmp"
+	"maps"
+	"slices"
+
 	"holdfast/backend/engine/attachment"
-	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/trait"
 )
@@ -21,10 +24,81 @@ func SystemDraft(space record.Space, action string, mutations []record.Mutation)
 	return record.Draft{Space: space, Action: action, Mutations: mutations, Blobs: attachment.Blobs(mutations)}
 }
 
-// InLanguage returns the German or the English text, by the language field of a record such as a person or a mailbox, which may be nil.
-func InLanguage(of *record.State, english, german string) string {
-	if of != nil && of.Text(identity.FieldLanguage) == identity.German {
-		return german
+// HasAllEntries reports whether all mutations append list entries that the record already has.
+func HasAllEntries(state *record.State, mutations []record.Mutation) bool {
+	held := map[record.ID]bool{}
+	for name := range state.Fields {
+		for _, item := range state.Fields[name].Items {
+			held[item.ID] = true
+		}
 	}
-	return english
+	for i := range mutations {
+		if mutations[i].Op != record.OpAppend || !held[mutations[i].Item] {
+			return false
+		}
+	}
+	return true
+}
+
+// Actions of the system edits that two nodes may both propose. IsSuperseded recognises the second one.
+const (
+	ActionMail      = "mail"
+	ActionPortal    = "portal"
+	ActionKeep      = "keep"
+	ActionDirectory = "directory"
+	ActionLeaver    = "leaver"
+	ActionAccess    = "access"
+	ActionIssue     = "issue"
+	ActionSchedule  = "schedule"
+	ActionCallOut   = "call_out"
+)
+
+// IsSuperseded reports whether a system edit is no longer needed: the record or entry that it adds exists, or the values that it
+// replaces have changed since it was proposed.
+func IsSuperseded(state *record.State, e *record.Edit) bool {
+	switch first := &e.Mutations[0]; {
+	case state == nil:
+		return false
+	case first.Op == record.OpCreate:
+		return true
+	case first.Op == record.OpAppend:
+		return HasAllEntries(state, e.Mutations[:1])
+	case first.Op == record.OpTransition:
+		return state.Text(first.Field) != first.From
+	}
+	return slices.ContainsFunc(e.Mutations, func(m record.Mutation) bool {
+		unseen := func(held record.Held) bool { return !slices.Contains(m.Seen, held.Edit) }
+		return m.Op == record.OpSet && slices.ContainsFunc(state.Fields[m.Field].Values, unseen)
+	})
+}
+
+// UpsertDrafts returns the system edit that creates a record, or updates an existing one, so that it has the fields and set members of
+// c. It returns none if the record already has them.
+func (d *Desk) Keeping(c Creation) ([]record.Draft, error) {
+	c.Action = cmp.Or(c.Action, ActionKeep)
+	state, err := d.store.View(c.ID)
+	if err != nil {
+		return nil, err
+	}
+	if state == nil {
+		draft, _, err := d.DraftOf(Actor{}, c)
+		return []record.Draft{draft}, err
+	}
+	draft := record.Draft{Space: state.Space, Action: c.Action}
+	for _, field := range slices.Sorted(maps.Keys(c.Fields)) {
+		if !state.Shown(field).Equal(c.Fields[field]) {
+			draft.Mutations = append(draft.Mutations, state.Setting(field, c.Fields[field]))
+		}
+	}
+	for _, field := range slices.Sorted(maps.Keys(c.Elements)) {
+		for _, value := range c.Elements[field] {
+			if !slices.ContainsFunc(ElementsOf(state)(field), value.Equal) {
+				draft.Mutations = append(draft.Mutations, record.Mutation{Op: record.OpAdd, Record: c.ID, Field: field, Value: value})
+			}
+		}
+	}
+	if len(draft.Mutations) == 0 {
+		return nil, nil
+	}
+	return []record.Draft{draft}, nil
 }

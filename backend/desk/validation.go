@@ -148,13 +148,3 @@ func ValuesSetBy(mutations []record.Mutation) map[record.ID]map[string]record.Va
 	}
 	return all
 }
-
-// workflowField returns the name of the field that holds a kind's workflow state, or "".
-func workflowField(kind *record.Kind) string {
-	for _, field := range kind.Fields {
-		if field.Rule == record.RuleState {
-			return field.Name
-		}
-	}
-	return ""
-}

@@ -1,0 +1,35 @@
+package desk
+
+import (
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/sitemove"
+)
+
+// PhaseMerged is the phase of a ticket that was merged into another one, whatever its own status is.
+const PhaseMerged = "merged"
+
+// MergedInto returns the ticket that one was merged into, or the zero id.
+func (d *Desk) MergedInto(state *record.State) record.ID {
+	return d.MergedIntoBy(d.Views(), state)
+}
+
+// MergedIntoBy is MergedInto for the records of one reader, such as committed state.
+func (d *Desk) MergedIntoBy(r record.Reader, state *record.State) record.ID {
+	if mergedInto := d.RulesOf(state.Kind).MergedInto; mergedInto != nil {
+		return mergedInto(r, state)
+	}
+	return record.ID{}
+}
+
+// IsWorkedOnElsewhere reports whether a record was moved to another site or merged into another one.
+func (d *Desk) IsWorkedOnElsewhere(r record.Reader, state *record.State) bool {
+	return sitemove.MovedTo(state) != "" || d.MergedIntoBy(r, state) != (record.ID{})
+}
+
+// MergedFrom returns the records that were merged into one, directly or through others, oldest first.
+func (d *Desk) MergedFrom(state *record.State) ([]*record.State, error) {
+	if mergedFrom := d.RulesOf(state.Kind).MergedFrom; mergedFrom != nil {
+		return mergedFrom(d, state)
+	}
+	return nil, nil
+}

@@ -1,0 +1,67 @@
+package desk
+
+import (
+	"time"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/engine/record"
+)
+
+// StampOf converts a time to a stamp, and the zero time to zero.
+func StampOf(at time.Time) clock.Stamp {
+	if at.IsZero() {
+		return 0
+	}
+	return clock.At(at)
+}
+
+// TimedEdit returns the system edit that is due on a record because time has passed. If none is due, next is when one will be if the
+// record does not change, or zero.
+func (d Timers) Timed(r record.Reader, state *record.State, now time.Time) (draft record.Draft, due bool, next clock.Stamp) {
+	if draft, due = d.AutoClose(state, now); due {
+		return draft, true, 0
+	}
+	if draft, due = d.Resume(state, now); due {
+		return draft, true, 0
+	}
+	var timerNext clock.Stamp
+	if timer := d.RulesOf(state.Kind).Timer; timer != nil {
+		draft, due, timerNext = timer.Due(d.Desk, r, state, now)
+	}
+	if !due {
+		var next clock.Stamp
+		draft, due, next = d.DateTransitionEdit(state, now)
+		timerNext = earlierNonZero(timerNext, next)
+	}
+	if due {
+		return draft, true, 0
+	}
+	noted, next := d.Automation().InactivityEdit(r, state, now)
+	if noted != nil {
+		return *noted, true, 0
+	}
+	next = earlierNonZero(next, timerNext)
+	if at, closes := d.ClosesAt(state); closes {
+		next = earlierNonZero(next, at)
+	}
+	if at, resumes := d.ResumesAt(state); resumes {
+		next = earlierNonZero(next, at)
+	}
+	return record.Draft{}, false, next
+}
+
+// earlierNonZero returns the earlier of two instants, ignoring one that is zero.
+func earlierNonZero(a, b clock.Stamp) clock.Stamp {
+	if a == 0 || b != 0 && b < a {
+		return b
+	}
+	return a
+}
+
+// Due returns a record's next deadline, or zero if it has none.
+func (d *Desk) Due(state *record.State) clock.Stamp {
+	if due := d.RulesOf(state.Kind).Due; due != nil {
+		return due(d, state)
+	}
+	return 0
+}

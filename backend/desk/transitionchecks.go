@@ -1,0 +1,170 @@
+package desk
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/engine/workflow"
+)
+
+// Transition returns the reason why the record's workflow does not allow a transition, or nil.
+func (d *Decider) Transition(r record.Reader, s *record.State, e *record.Edit, m *record.Mutation) *record.Reason {
+	if e.Action == ActionImport || isArrival(e) || e.Author == (record.ID{}) && d.desk.hooks.actions[e.Action].SkipsWorkflow {
+		return nil
+	}
+	machine, ok := d.desk.MachineOf(s)
+	if !ok {
+		return nil
+	}
+	current, to := s.Shown(m.Field).AsText(), m.Value.AsText()
+	if current == "" {
+		if to == machine.Initial() || e.Author == (record.ID{}) && e.Action == ActionFulfil {
+			return nil
+		}
+		return notInitialRefusal(machine)
+	}
+	if current == to && to == assignedState(machine) {
+		return nil // an assignment that the author had not seen has already moved it there
+	}
+	if current == to && isIntermediateTransition(e, m) {
+		return nil // somebody has already taken this intermediate transition
+	}
+	if held := s.Fields[m.Field].Values; current == to && e.Action == ActionFulfil && len(held) > 0 && held[0].Author == (record.ID{}) {
+		return nil // the leader has already opened the task
+	}
+	isUndo := undoesOwnTransition(machine, s, e, m)
+	if err := machine.Allowed(current, to); err != nil && !isUndo {
+		return staleTransitionRefusal(machine.Label(current), machine.Label(to))
+	}
+	if missing := d.desk.Transitions().MissingFields(machine, s, m, current, isUndo); missing != "" {
+		return &record.Reason{Code: "field_missing", Sentence: machine.Label(to) + " needs " + missing + "."}
+	}
+	if reason := d.checkTransitionRoles(r, machine, e, current, to); reason != nil {
+		return reason
+	}
+	return d.checkSubjectUnchanged(machine, s, e.ID, m)
+}
+
+// undoesOwnTransition reports whether a person undoes their own transition, and nobody has taken another one since. Closed records stay
+// closed.
+func undoesOwnTransition(machine *workflow.Machine, s *record.State, e *record.Edit, m *record.Mutation) bool {
+	held := s.Fields[m.Field].Values
+	if e.Action != ActionUndo || len(held) == 0 || held[0].Author != e.Author {
+		return false
+	}
+	current := held[0].Value.AsText()
+	came := machine.Allowed(m.Value.AsText(), current) == nil || machine.Way(m.Value.AsText(), current, nil) != nil
+	return machine.Phase(current) != workflow.Closed && came
+}
+
+// mayHaveLackedFields reports whether a record may have been in a state without its required fields, which imports and the system can
+// cause. An undo back to that state then requires none either. Calling a transition an undo is still no way to resolve a record without
+// a resolution.
+func (d Transitions) mayHaveLackedFields(machine *workflow.Machine, s *record.State, state string) bool {
+	imported := wasImported(s)
+	if phase := machine.Phase(state); phase == workflow.Open || phase == workflow.Paused {
+		return imported || d.RulesOf(s.Kind).IsTicket || state == machine.Initial()
+	}
+	return imported && (s.Fields[trait.FieldReopenCount].Sum > 0 || IsFilled(s, trait.FieldResolvedAt))
+}
+
+// staleTransitionRefusal is the refusal of a transition that no longer applies, because others have changed the state.
+func staleTransitionRefusal(now, wanted string) *record.Reason {
+	sentence := "It is " + now + " by now, so it cannot become " + wanted + "."
+	if now == wanted {
+		sentence = "It is " + now + " already."
+	}
+	return &record.Reason{Code: "transition_refused", Sentence: sentence}
+}
+
+// checkTransitionRoles refuses a transition that is restricted to roles which the author does not have. The system may take every
+// transition.
+func (d *Decider) checkTransitionRoles(r record.Reader, machine *workflow.Machine, e *record.Edit, from, to string) *record.Reason {
+	if e.Author == (record.ID{}) {
+		return nil
+	}
+	held, err := RolesOf(r, e.Author)
+	if err != nil {
+		return &record.Reason{Code: "unreadable", Sentence: "The permissions could not be read. Try the change again."}
+	}
+	if err := machine.MayTake(from, to, held); err != nil {
+		return &record.Reason{Code: string(fault.CodeOf(err)), Sentence: fault.SentenceOf(err)}
+	}
+	return nil
+}
+
+// MissingFields returns the comma-separated labels of the required fields that a transition lacks. isUndo relaxes the check, because
+// the earlier state may have had no reason, as with an imported hold.
+func (d Transitions) MissingFields(machine *workflow.Machine, s *record.State, m *record.Mutation, current string, isUndo bool) string {
+	if isUndo && d.mayHaveLackedFields(machine, s, m.Value.AsText()) {
+		return ""
+	}
+	given := map[string]bool{}
+	for _, reason := range d.hooks.fields.StateReasons {
+		given[reason] = isUndo
+	}
+	for _, pair := range m.With {
+		given[pair.Field] = len(pair.Value) > 0
+	}
+	missing := machine.Missing(current, m.Value.AsText(), func(field string) bool {
+		return given[field] || IsFilled(s, field)
+	})
+	if rules := d.RulesOf(s.Kind); rules.Required != nil {
+		for _, field := range rules.Required(m.Value.AsText(), ValuesAfter(s, m.With)) {
+			if !slices.Contains(missing, field) {
+				missing = append(missing, field)
+			}
+		}
+	}
+	if kind, ok := d.Kinds().Kind(s.Kind); ok {
+		for i, name := range missing {
+			if definition, ok := kind.Field(name); ok {
+				missing[i] = lower(definition.Label)
+			}
+		}
+	}
+	return strings.Join(missing, ", ")
+}
+
+// TransitionProblem returns a message about missing fields or objections for the transitions of an edit, or "", so that its author is
+// told at once. Transitions that do not fit the current state are left to the leader, because others may have changed the state.
+func (d Transitions) MissingFor(state *record.State, mutations []record.Mutation, isUndo bool) string {
+	machine, ok := d.MachineOf(state)
+	if !ok {
+		return ""
+	}
+	var before []record.Pair // values that the same edit sets before the transition
+	now := map[string]string{}
+	for i := range mutations {
+		m := mutations[i]
+		if m.Op != record.OpTransition {
+			before = append(before, record.Pair{Field: m.Field, Value: m.Value})
+			continue
+		}
+		current, to := cmp.Or(now[m.Field], state.Shown(m.Field).AsText()), m.Value.AsText()
+		if current == to || machine.Allowed(current, to) != nil {
+			continue
+		}
+		now[m.Field] = to
+		m.With = slices.Concat(before, m.With)
+		before = m.With
+		if missing := d.MissingFields(machine, state, &m, current, isUndo); missing != "" {
+			return machine.Label(to) + " needs " + missing + ". Fill that in and try again."
+		}
+		if isUndo {
+			continue
+		}
+		missingFields, why := d.objection(state, to, ValuesAfter(state, m.With))
+		if why != "" {
+			return why
+		}
+		if len(missingFields) > 0 {
+			return machine.Label(to) + " needs " + lower(missingFields[0].Label) + ". Fill that in and try again."
+		}
+	}
+	return ""
+}

@@ -1,0 +1,52 @@
+package desk
+
+import (
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/workflow"
+)
+
+// Workflow returns the workflow of a kind: the configured one, or else its module's default.
+func (d *Desk) Machine(kind string) (*workflow.Machine, bool) {
+	if machine, ok := d.Rulebook().Workflows[kind]; ok {
+		return machine, true
+	}
+	machine, ok := d.defaultWorkflows[kind]
+	return machine, ok
+}
+
+// WorkflowOf returns the workflow of a record, without the transitions whose conditions the record does not meet.
+func (d *Desk) MachineOf(state *record.State) (*workflow.Machine, bool) {
+	machine, ok := d.Machine(state.Kind)
+	if !ok {
+		return nil, false
+	}
+	return machine.For(func(field string) string { return state.Shown(field).AsText() }), true
+}
+
+// InitialState returns the state in which a new record of a kind starts, or "".
+func (d *Desk) Initial(kind string) string {
+	machine, ok := d.Machine(kind)
+	if !ok {
+		return ""
+	}
+	return machine.Initial()
+}
+
+// RequiredOnCreation returns the fields that a kind's workflow requires in its initial state.
+func (d *Desk) Asked(kind string) []string {
+	machine, ok := d.Machine(kind)
+	if !ok {
+		return nil
+	}
+	return machine.Required("", machine.Initial())
+}
+
+// workflowField returns the name of the field that holds a kind's workflow state, or "".
+func workflowField(kind *record.Kind) string {
+	for _, field := range kind.Fields {
+		if field.Rule == record.RuleState {
+			return field.Name
+		}
+	}
+	return ""
+}
