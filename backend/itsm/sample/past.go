@@ -14,67 +14,70 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Past says how the three years before the sample organisation's last days are made. The same one gives the same records but for their ids.
+// Past configures the three years of history before the sample organisation's recent days. Equal values produce the same records, apart
+// from their ids.
 type Past struct {
-	Tickets  int // at least one. There is a computer for each tenth, and at least one for everybody
+	Tickets  int // at least one; there is a computer for every ten tickets, and at least one for each person
 	Seed     uint64
 	Language string
 	Now      time.Time
 }
 
-// pastBatch is how many edits are handed over at a time.
+// pastBatch is how many edits are saved at a time.
 const pastBatch = 500
 
-// GeneratePast gives the edits of the starter pack and of the sample organisation with its past, oldest first, to keep, and ends with its first error.
-func GeneratePast(d *desk.Desk, actor desk.Actor, past Past, keep func([]record.Draft) error) error {
+// GeneratePast passes the edits of the starter pack and of the sample organisation with its history to save, in batches, oldest first.
+// It stops at the first error.
+func GeneratePast(d *desk.Desk, actor desk.Actor, past Past, save func([]record.Draft) error) error {
 	pack, err := starterPack(d, actor, past.Language)
 	if err != nil {
 		return err
 	}
-	c := &chronicle{sampler: pack.sampler(past.Language, past.Now), tickets: past.Tickets, dice: rand.New(rand.NewPCG(past.Seed, 0))}
-	story, noStory := readStory("sample/*.yaml")
-	events, noEvents := readStory("sample/past/*.yaml")
+	c := &historyGenerator{sampler: pack.sampler(past.Language, past.Now), tickets: past.Tickets, random: rand.New(rand.NewPCG(past.Seed, 0))}
+	story, noStory := readRecords("sample/*.yaml")
+	events, noEvents := readRecords("sample/past/*.yaml")
 	if err := errors.Join(noStory, noEvents, yaml.UnmarshalWithOptions(pastVocabulary, &c.words, yaml.Strict())); err != nil {
 		return err
 	}
-	// People come before what names them, and the last days after the years before, so that numbers rise with time.
-	var cast, lastDays []sampleRecord
+	// People come before the records that refer to them, and the recent days after the earlier years, so that numbers rise with time.
+	var first, lastDays []sampleRecord
 	for _, r := range slices.Concat(story, events) {
 		if r.Kind == identity.Person || r.Change != "" {
-			cast = append(cast, r)
+			first = append(first, r)
 		} else {
 			lastDays = append(lastDays, r)
 		}
 	}
-	cast = slices.Concat(cast, c.branches(), c.staff(), c.budgets())
-	if err := errors.Join(c.name(cast), c.name(lastDays), c.tellAll(cast), c.handOver(keep)); err != nil {
+	first = slices.Concat(first, c.branches(), c.staff(), c.budgets())
+	if err := errors.Join(c.assignIDs(first), c.assignIDs(lastDays), c.addRecords(first), c.flush(save)); err != nil {
 		return err
 	}
 	for _, run := range []struct {
 		count int
 		make  func(n int) sampleRecord
-	}{{c.computers(), c.computer}, {pastChanges, c.change}, {c.tickets, c.ticket}} {
+	}{{c.computerCount(), c.computer}, {pastChanges, c.change}, {c.tickets, c.ticket}} {
 		for n := range run.count {
 			one := []sampleRecord{run.make(n)}
-			err := errors.Join(c.name(one), c.tellAll(one))
+			err := errors.Join(c.assignIDs(one), c.addRecords(one))
 			if err == nil && len(c.drafts) >= pastBatch {
-				err = c.handOver(keep)
+				err = c.flush(save)
 			}
 			if err != nil {
 				return err
 			}
 		}
 	}
-	if err := c.tellAll(lastDays); err != nil {
+	if err := c.addRecords(lastDays); err != nil {
 		return err
 	}
-	return c.handOver(keep)
+	return c.flush(save)
 }
 
-func (s *starter) handOver(keep func([]record.Draft) error) error {
+// flush passes the collected drafts to save and forgets them.
+func (s *starter) flush(save func([]record.Draft) error) error {
 	drafts := s.drafts
 	s.drafts = nil
-	return keep(drafts)
+	return save(drafts)
 }
 
 // pastVocabulary holds the names and texts from which the history is drawn.

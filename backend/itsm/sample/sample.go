@@ -24,21 +24,21 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// sampleRecord is a record of the story: a new one, or a change of one that the starter pack brings. A value is a word, "@" and the key of another record, a
-// list, or {en: …, de: …}.
+// sampleRecord is a record in a sample file: a new one, or an update of one from the starter pack. A value is a word, "@" and the key
+// of another record, a list, or {en: …, de: …}.
 type sampleRecord struct {
-	Key    string // what other records call it
+	Key    string // how other records refer to it
 	Kind   string
-	Site   string // its code; that of whoever begins the site when empty
+	Site   string // a site code; the founder's site if empty
 	Change string // the key of a record of the starter pack, instead of Key and Kind
-	Ago    string // when it was made: "50m", or "3d 09:12" for that time three working days ago
+	Ago    string // when it was created: "50m", or "3d 09:12" for that time three working days ago
 	By     string
 	Fields yaml.MapSlice
 	Links  map[string][]string // meaning -> keys of records
 	Then   []sampleStep
 }
 
-// sampleStep is what somebody did to it later.
+// sampleStep is a later edit of a sample record.
 type sampleStep struct {
 	Ago, By        string
 	Fields         yaml.MapSlice
@@ -46,7 +46,7 @@ type sampleStep struct {
 	Rating         *ticket.Rating
 }
 
-// sampler turns the story into edits that end today.
+// sampler turns sample records into edits whose times end today.
 type sampler struct {
 	*starter
 	language string
@@ -54,32 +54,33 @@ type sampler struct {
 	known    map[string]record.ID
 }
 
-// addSample tells the story in a language, as of now. Everything happened when and by whom it says, so the edits are those of an import.
+// addSample adds the sample organisation in a language, as of now. The edits are imports, so that they can carry their own authors and
+// times.
 func (s *starter) addSample(language string, now time.Time) error {
-	told := s.sampler(language, now)
-	story, err := readStory("sample/*.yaml")
+	samples := s.sampler(language, now)
+	records, err := readRecords("sample/*.yaml")
 	if err == nil {
-		err = told.name(story)
+		err = samples.assignIDs(records)
 	}
 	if err != nil {
 		return err
 	}
-	return told.tellAll(story)
+	return samples.addRecords(records)
 }
 
 func (s *starter) sampler(language string, now time.Time) *sampler {
 	if language != "de" {
 		language = "en"
 	}
-	told := &sampler{starter: s, language: language, now: now, known: map[string]record.ID{"me": s.actor.Person}}
+	samples := &sampler{starter: s, language: language, now: now, known: map[string]record.ID{"me": s.actor.Person}}
 	for _, of := range []map[string]record.ID{s.teams, s.services, s.articles} {
-		maps.Copy(told.known, of)
+		maps.Copy(samples.known, of)
 	}
-	return told
+	return samples
 }
 
-// readStory reads the records in all areas' sample files that match a pattern, in the order of the files' names.
-func readStory(pattern string) (story []sampleRecord, err error) {
+// readRecords reads the records in all areas' sample files that match a pattern, in the order of the files' names.
+func readRecords(pattern string) (records []sampleRecord, err error) {
 	contents := map[string][]byte{}
 	for _, module := range itsm.Areas() {
 		if module.Sample == nil {
@@ -103,14 +104,14 @@ func readStory(pattern string) (story []sampleRecord, err error) {
 		if err := yaml.UnmarshalWithOptions(contents[file], &part, yaml.Strict()); err != nil {
 			return nil, fmt.Errorf("%s: %w", file, err)
 		}
-		story = append(story, part...)
+		records = append(records, part...)
 	}
-	return story, nil
+	return records, nil
 }
 
-// name gives records their ids before any is told, so that they may name each other.
-func (s *sampler) name(story []sampleRecord) (err error) {
-	for _, r := range story {
+// assignIDs gives all records their ids first, so that they may refer to each other.
+func (s *sampler) assignIDs(records []sampleRecord) (err error) {
+	for _, r := range records {
 		if r.Key != "" {
 			if s.known[r.Key], err = s.desk.NewID(); err != nil {
 				return err
@@ -120,18 +121,18 @@ func (s *sampler) name(story []sampleRecord) (err error) {
 	return nil
 }
 
-func (s *sampler) tellAll(story []sampleRecord) error {
-	for i := range story {
-		if err := s.tell(&story[i]); err != nil {
-			return fmt.Errorf("the sample's %s: %w", cmp.Or(story[i].Key, story[i].Change), err)
+func (s *sampler) addRecords(records []sampleRecord) error {
+	for i := range records {
+		if err := s.addRecord(&records[i]); err != nil {
+			return fmt.Errorf("the sample's %s: %w", cmp.Or(records[i].Key, records[i].Change), err)
 		}
 	}
 	return nil
 }
 
-// tell makes the edit of one record.
-func (s *sampler) tell(r *sampleRecord) error {
-	id, err := s.id(cmp.Or(r.Key, r.Change))
+// addRecord adds the edit that creates or updates one record, with all its later steps.
+func (s *sampler) addRecord(r *sampleRecord) error {
+	id, err := s.lookupID(cmp.Or(r.Key, r.Change))
 	if err != nil {
 		return err
 	}
@@ -144,9 +145,9 @@ func (s *sampler) tell(r *sampleRecord) error {
 		return fault.New(fault.Internal, "desk.sample", "There is no kind of record called "+kindName+".")
 	}
 	site := cmp.Or(r.Site, s.actor.Site)
-	t := sampleTale{sampler: s, kind: kind, id: id}
+	t := recordBuilder{sampler: s, kind: kind, id: id}
 	if r.Key != "" {
-		if err := t.at(cmp.Or(r.Ago, "40d 09:00"), cmp.Or(r.By, "me")); err != nil {
+		if err := t.setOrigin(cmp.Or(r.Ago, "40d 09:00"), cmp.Or(r.By, "me")); err != nil {
 			return err
 		}
 		t.add(record.Mutation{Op: record.OpCreate, Kind: kind.Name})
@@ -154,21 +155,21 @@ func (s *sampler) tell(r *sampleRecord) error {
 			t.add(record.Mutation{Op: record.OpSet, Field: identity.FieldSite, Value: record.Text(site)})
 		}
 		if state := s.desk.Initial(kind.Name); state != "" {
-			if err := t.step(state); err != nil {
+			if err := t.transitionTo(state); err != nil {
 				return err
 			}
 		}
 	} else {
 		t.state = s.desk.Initial(kind.Name)
 	}
-	if err := t.fields(r.Fields); err != nil {
+	if err := t.setFields(r.Fields); err != nil {
 		return err
 	}
-	if err := t.links(r.Links); err != nil {
+	if err := t.addLinks(r.Links); err != nil {
 		return err
 	}
 	for _, step := range r.Then {
-		if err := t.later(&step); err != nil {
+		if err := t.addStep(&step); err != nil {
 			return err
 		}
 	}
@@ -180,8 +181,8 @@ func (s *sampler) tell(r *sampleRecord) error {
 	return nil
 }
 
-// id gives the record that a key stands for, with or without "@".
-func (s *sampler) id(key string) (record.ID, error) {
+// lookupID returns the id for a key, with or without "@".
+func (s *sampler) lookupID(key string) (record.ID, error) {
 	id, known := s.known[strings.TrimPrefix(key, "@")]
 	if !known {
 		return id, fault.New(fault.Internal, "desk.sample", "The sample organisation has nothing called "+key+".")
@@ -189,18 +190,18 @@ func (s *sampler) id(key string) (record.ID, error) {
 	return id, nil
 }
 
-// said gives a text in the story's language.
-func (s *sampler) said(value any) any {
+// localise returns the text in the sample's language if the value has several, and otherwise the value itself.
+func (s *sampler) localise(value any) any {
 	if words, several := value.(map[string]any); several {
 		return words[s.language]
 	}
 	return value
 }
 
-// when gives an instant of the story: some time ago, or a time of a working day before today.
-func (s *sampler) when(ago string) (time.Time, error) {
+// parseAgo parses a time in the past: a duration, a time of an earlier working day such as "3d 09:12", or what parseDay accepts.
+func (s *sampler) parseAgo(ago string) (time.Time, error) {
 	if strings.HasPrefix(ago, "-") {
-		return s.day(ago)
+		return s.parseDay(ago)
 	}
 	days, at, aDay := strings.Cut(ago, "d ")
 	if !aDay {
@@ -221,8 +222,8 @@ func (s *sampler) when(ago string) (time.Time, error) {
 	return time.Date(day.Year(), day.Month(), day.Day(), clockTime.Hour(), clockTime.Minute(), 0, 0, s.now.Location()), err
 }
 
-// day gives a day by how far it is from today, perhaps with a time: "-400", "3 12:30".
-func (s *sampler) day(word string) (time.Time, error) {
+// parseDay parses a number of days from today, optionally with a time: "-400", "3 12:30".
+func (s *sampler) parseDay(word string) (time.Time, error) {
 	away, at, timed := strings.Cut(word, " ")
 	days, err := strconv.Atoi(away)
 	var of time.Time
@@ -233,8 +234,8 @@ func (s *sampler) day(word string) (time.Time, error) {
 	return time.Date(year, month, day+days, of.Hour(), of.Minute(), 0, 0, s.now.Location()), err
 }
 
-// sampleTale is the history of one record as it is told.
-type sampleTale struct {
+// recordBuilder collects the mutations of one sample record.
+type recordBuilder struct {
 	*sampler
 	kind      *record.Kind
 	id        record.ID
@@ -244,31 +245,31 @@ type sampleTale struct {
 	mutations []record.Mutation
 }
 
-// at has what follows be done by somebody at a time.
-func (t *sampleTale) at(ago, by string) error {
-	when, err := t.when(ago)
+// setOrigin sets the time and the author of the mutations that follow.
+func (t *recordBuilder) setOrigin(ago, by string) error {
+	when, err := t.parseAgo(ago)
 	if err == nil {
-		t.by, err = t.sampler.id(by)
+		t.by, err = t.sampler.lookupID(by)
 	}
 	t.on = clock.At(when)
 	return err
 }
 
-func (t *sampleTale) add(m record.Mutation) {
+func (t *recordBuilder) add(m record.Mutation) {
 	m.Record, m.By, m.On = t.id, t.by, t.on
 	t.mutations = append(t.mutations, m)
 }
 
-func (t *sampleTale) fields(given yaml.MapSlice) error {
+func (t *recordBuilder) setFields(given yaml.MapSlice) error {
 	for _, item := range given {
 		field, known := t.kind.Field(fmt.Sprint(item.Key))
 		if !known {
 			return fault.New(fault.Internal, "desk.sample", t.kind.Label+" has no field "+fmt.Sprint(item.Key)+".")
 		}
-		value := t.said(item.Value)
+		value := t.localise(item.Value)
 		switch field.Rule {
 		case record.RuleState:
-			if err := t.step(fmt.Sprint(value)); err != nil {
+			if err := t.transitionTo(fmt.Sprint(value)); err != nil {
 				return err
 			}
 		case record.RuleSet:
@@ -297,8 +298,8 @@ func (t *sampleTale) fields(given yaml.MapSlice) error {
 	return nil
 }
 
-func (t *sampleTale) set(op record.Op, field record.Definition, given any) error {
-	value, err := t.value(field, strings.TrimSpace(fmt.Sprint(given)))
+func (t *recordBuilder) set(op record.Op, field record.Definition, given any) error {
+	value, err := t.parseValue(field, strings.TrimSpace(fmt.Sprint(given)))
 	if err != nil {
 		return fmt.Errorf("%s: %w", field.Name, err)
 	}
@@ -306,15 +307,15 @@ func (t *sampleTale) set(op record.Op, field record.Definition, given any) error
 	return nil
 }
 
-// value reads a word as a field takes it. A day is told by how far it is from today: -400 or 60, a time as "3 12:30" on the third day from now; an amount as
-// 1249.00.
-func (t *sampleTale) value(field record.Definition, word string) (record.Value, error) {
+// parseValue parses a value by its field's type. A date is a number of days from today, such as -400 or "3 12:30", and an amount is
+// written 1249.00.
+func (t *recordBuilder) parseValue(field record.Definition, word string) (record.Value, error) {
 	switch field.Type {
 	case record.TypeRef:
-		id, err := t.sampler.id(word)
+		id, err := t.sampler.lookupID(word)
 		return record.Ref(id), err
 	case record.TypeInstant:
-		at, err := t.day(word)
+		at, err := t.parseDay(word)
 		return record.Instant(clock.At(at)), err
 	case record.TypeFlag:
 		return record.Flag(word == "yes"), nil
@@ -328,10 +329,10 @@ func (t *sampleTale) value(field record.Definition, word string) (record.Value, 
 	return record.Text(word), nil
 }
 
-func (t *sampleTale) links(given map[string][]string) error {
+func (t *recordBuilder) addLinks(given map[string][]string) error {
 	for _, as := range slices.Sorted(maps.Keys(given)) {
 		for _, key := range given[as] {
-			to, err := t.sampler.id(key)
+			to, err := t.sampler.lookupID(key)
 			if err != nil {
 				return err
 			}
@@ -341,12 +342,12 @@ func (t *sampleTale) links(given map[string][]string) error {
 	return nil
 }
 
-// later tells what somebody did to the record.
-func (t *sampleTale) later(step *sampleStep) error {
-	if err := t.at(step.Ago, step.By); err != nil {
+// addStep adds the mutations of a later edit.
+func (t *recordBuilder) addStep(step *sampleStep) error {
+	if err := t.setOrigin(step.Ago, step.By); err != nil {
 		return err
 	}
-	if err := t.fields(step.Fields); err != nil {
+	if err := t.setFields(step.Fields); err != nil {
 		return err
 	}
 	if step.Rating != nil {
@@ -361,15 +362,15 @@ func (t *sampleTale) later(step *sampleStep) error {
 		if entry.text == nil {
 			continue
 		}
-		if err := t.append(entry.field, strings.TrimSpace(fmt.Sprint(t.said(entry.text)))); err != nil {
+		if err := t.appendText(entry.field, strings.TrimSpace(fmt.Sprint(t.localise(entry.text)))); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// step brings the record into a state, and notes the phase that it enters, so that its clocks stand where they stood.
-func (t *sampleTale) step(state string) error {
+// transitionTo moves the record to a state and records the phase that it enters, so that its SLA clocks are right.
+func (t *recordBuilder) transitionTo(state string) error {
 	field := t.kind.Fields[slices.IndexFunc(t.kind.Fields, func(f record.Definition) bool { return f.Rule == record.RuleState })].Name
 	before, phase := t.desk.Phase(t.kind.Name, t.state), t.desk.Phase(t.kind.Name, state)
 	t.add(record.Mutation{Op: record.OpTransition, Field: field, From: t.state, Value: record.Text(state)})
@@ -377,7 +378,7 @@ func (t *sampleTale) step(state string) error {
 	if t.state = state; first || phase == before || !t.kind.Has(trait.Staged) {
 		return nil
 	}
-	if err := t.append(trait.FieldPhases, phase); err != nil {
+	if err := t.appendText(trait.FieldPhases, phase); err != nil {
 		return err
 	}
 	for _, end := range []struct {
@@ -391,12 +392,12 @@ func (t *sampleTale) step(state string) error {
 	return nil
 }
 
-// append adds an entry with a text to a list.
-func (t *sampleTale) append(list, text string) error {
+// appendText adds an entry with a text to a list.
+func (t *recordBuilder) appendText(list, text string) error {
 	return t.appendEntry(list, record.Named(map[string]record.Value{trait.ItemText: record.Text(text)}))
 }
 
-func (t *sampleTale) appendEntry(list string, entry record.Value) error {
+func (t *recordBuilder) appendEntry(list string, entry record.Value) error {
 	item, err := t.desk.NewID()
 	t.add(record.Mutation{Op: record.OpAppend, Field: list, Item: item, Value: entry})
 	return err

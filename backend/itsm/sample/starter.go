@@ -29,7 +29,7 @@ var starterFiles embed.FS
 // starterLanguages are those with a folder, besides English.
 var starterLanguages = []string{"de"}
 
-// starterTexts are what another language says in its own words.
+// starterTexts are the translated texts of a team or a service.
 type starterTexts struct {
 	Title, Category, Description, Features string
 
@@ -65,8 +65,8 @@ type starter struct {
 	drafts   []record.Draft
 }
 
-// AddStarterPack makes the teams, services and articles of the starter pack in a language ("de", English otherwise) and, with sample, a small
-// organisation that works with them, whose last days end now. It gives the edits.
+// AddStarterPack creates the teams, services and articles of the starter pack in a language ("de", or else English). With sample, it
+// adds a small organisation whose activity ends at now. It returns the ids of the edits.
 func AddStarterPack(ctx context.Context, d *desk.Desk, actor desk.Actor, language string, sample bool, now time.Time) ([]record.EditID, error) {
 	s, err := starterPack(d, actor, language)
 	if err == nil && sample {
@@ -89,7 +89,7 @@ func starterPack(d *desk.Desk, actor desk.Actor, language string) (*starter, err
 	return s, nil
 }
 
-// ActionStarter is the action's name of what a new site begins with: nobody did it on their first day.
+// ActionStarter is the action of the starter pack's edits, which tells them apart from a person's own work.
 const ActionStarter = "starter"
 
 func (s *starter) add(c desk.Creation) (record.ID, error) {
@@ -108,14 +108,14 @@ func (s *starter) addTeams() error {
 	if err != nil {
 		return err
 	}
-	own, err := s.ownTexts("teams.yaml")
+	own, err := s.translations("teams.yaml")
 	if err != nil {
 		return err
 	}
 	for _, team := range teams {
-		said := own[team.Key]
+		translated := own[team.Key]
 		s.teams[team.Key], err = s.add(desk.Creation{Kind: identity.Team, Fields: map[string]record.Value{
-			identity.FieldTitle: record.Text(cmp.Or(said.Title, team.Title)), "description": record.Text(cmp.Or(said.Description, team.Description)),
+			identity.FieldTitle: record.Text(cmp.Or(translated.Title, team.Title)), "description": record.Text(cmp.Or(translated.Description, team.Description)),
 			identity.FieldSite: record.Text(s.actor.Site),
 		}})
 		if err != nil {
@@ -130,7 +130,7 @@ func (s *starter) addServices() error {
 	if err != nil {
 		return err
 	}
-	own, err := s.ownTexts("services.yaml")
+	own, err := s.translations("services.yaml")
 	if err != nil {
 		return err
 	}
@@ -140,15 +140,15 @@ func (s *starter) addServices() error {
 		}
 	}
 	for _, service := range services {
-		said := own[service.Key]
+		translated := own[service.Key]
 		_, err := s.add(desk.Creation{ID: s.services[service.Key], Kind: catalog.Service, Fields: map[string]record.Value{
-			catalog.FieldTitle: record.Text(cmp.Or(said.Title, service.Title)), "category": record.Text(cmp.Or(said.Category, service.Category)),
+			catalog.FieldTitle: record.Text(cmp.Or(translated.Title, service.Title)), "category": record.Text(cmp.Or(translated.Category, service.Category)),
 			"provider":    record.Text(service.Provider),
 			"price_model": record.Text(service.PriceModel), "price": record.Integer(service.Price), "currency": record.Text(service.Currency),
 			catalog.FieldContinuityClass: record.Text(service.ContinuityClass), catalog.FieldTeam: record.Ref(s.teams[service.Team]),
-			catalog.FieldDescription: record.Text(cmp.Or(said.Description, service.Description)),
-			"features":               record.Text(cmp.Or(said.Features, service.Features)),
-		}, Elements: map[string][]record.Value{"depends_on": s.refs(service.DependsOn)}})
+			catalog.FieldDescription: record.Text(cmp.Or(translated.Description, service.Description)),
+			"features":               record.Text(cmp.Or(translated.Features, service.Features)),
+		}, Elements: map[string][]record.Value{"depends_on": s.serviceRefs(service.DependsOn)}})
 		if err != nil {
 			return err
 		}
@@ -170,7 +170,7 @@ func (s *starter) addArticles() error {
 		s.articles[strings.TrimSuffix(file.Name(), ".md")], err = s.add(desk.Creation{Kind: knowledge.Article, Fields: map[string]record.Value{
 			knowledge.FieldTitle: record.Text(article.Title), knowledge.FieldBody: record.Text(article.Body),
 			"category": record.Text(article.Category), "owner": record.Ref(s.actor.Person),
-		}, Elements: map[string][]record.Value{"services": s.refs(article.Services), "tags": texts(article.Tags)}})
+		}, Elements: map[string][]record.Value{"services": s.serviceRefs(article.Services), "tags": texts(article.Tags)}})
 		if err != nil {
 			return err
 		}
@@ -178,7 +178,7 @@ func (s *starter) addArticles() error {
 	return nil
 }
 
-func (s *starter) refs(keys []string) []record.Value {
+func (s *starter) serviceRefs(keys []string) []record.Value {
 	var values []record.Value
 	for _, key := range keys {
 		values = append(values, record.Ref(s.services[key]))
@@ -201,8 +201,8 @@ func starterFolder(language string) string {
 	return "starter"
 }
 
-// ownTexts gives what the language says in its own words, by key; nothing for English, in which the files themselves are.
-func (s *starter) ownTexts(name string) (map[string]starterTexts, error) {
+// translations returns the translated texts of a file, by key. It returns none for English, the language of the files themselves.
+func (s *starter) translations(name string) (map[string]starterTexts, error) {
 	own := map[string]starterTexts{}
 	if s.folder == "starter" {
 		return own, nil
@@ -223,7 +223,7 @@ func readStarter[T any](name string) ([]T, error) {
 	return list, yaml.UnmarshalWithOptions(raw, &list, yaml.Strict())
 }
 
-// readArticle reads a Markdown file whose head, between two lines of dashes, is YAML.
+// readArticle reads a Markdown file with YAML front matter.
 func readArticle(name string) (starterArticle, error) {
 	raw, err := starterFiles.ReadFile(name)
 	if err != nil {

@@ -9,19 +9,19 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// applyCustomerSLA gives a ticket the service level of its caller's customer, when an edit names the caller. The ticket keeps it, so that its clocks follow from
-// the record alone and stay as they were when the customer agrees on another one.
+// applyCustomerSLA gives a ticket the SLA of its requester's customer when an edit sets the requester. The SLA is stored on the ticket,
+// so that its clocks follow from the record alone and do not change when the customer later agrees on another one.
 func applyCustomerSLA(c *desk.EffectContext) []record.Mutation {
 	d, r, e, state, given := c.Desk, c.Reader, c.Edit, c.State, c.Given
-	_, called := given[trait.FieldCaller]
-	_, byHand := given[ticket.FieldAgreedLevel]
-	if !called || byHand || e.Action == desk.ActionImport || !ticket.Is(state.Kind) {
+	_, setsRequester := given[trait.FieldCaller]
+	_, setsSLA := given[ticket.FieldAgreedLevel]
+	if !setsRequester || setsSLA || e.Action == desk.ActionImport || !ticket.Is(state.Kind) {
 		return nil
 	}
-	shelf := d.ShelfOn(r)
-	level, former := levelAgreedFor(shelf, state.Ref(trait.FieldCaller)), ""
-	if before := shelf.One(state.ID); before != nil {
-		former = levelAgreedFor(shelf, before.Ref(trait.FieldCaller))
+	records := d.ShelfOn(r)
+	level, former := customerSLAOf(records, state.Ref(trait.FieldCaller)), ""
+	if before := records.One(state.ID); before != nil {
+		former = customerSLAOf(records, before.Ref(trait.FieldCaller))
 	}
 	if level == former {
 		return nil
@@ -29,8 +29,8 @@ func applyCustomerSLA(c *desk.EffectContext) []record.Mutation {
 	return []record.Mutation{state.Setting(ticket.FieldAgreedLevel, record.Text(level))}
 }
 
-// levelAgreedFor names the service level of a person's customer, or "".
-func levelAgreedFor(s *desk.Shelf, person record.ID) string {
+// customerSLAOf returns the name of the SLA of a person's customer, or "".
+func customerSLAOf(s *desk.Shelf, person record.ID) string {
 	customers := s.All(customer.Customer, nil)
 	if len(customers) == 0 || s.One(person) == nil {
 		return ""

@@ -19,8 +19,8 @@ import (
 // ActionUnschedule is the action of the system's edit that takes a change off the schedule because a blackout forbids its time.
 const ActionUnschedule = "unschedule"
 
-// refuseBlackout refuses an edit that moves a planned change into a blackout, or approves one that lies in a blackout. The author's
-// device and the leader both ask, so it also holds for edits made offline before the blackout was published.
+// refuseBlackout refuses an edit that moves a planned change into a blackout, or approves one that lies in a blackout. It runs on the
+// author's device and on the leader, so it also applies to edits made offline before the blackout was published.
 func refuseBlackout(d *desk.Desk, r record.Reader, mutations []record.Mutation) (*record.Reason, error) {
 	checked := map[record.ID]bool{}
 	for i := range mutations {
@@ -52,6 +52,8 @@ func approves(m record.Mutation) bool {
 	return m.Field == trait.FieldVotes && approval.VoteIn(m.Value, record.ID{}, 0).Yes
 }
 
+// movedIntoBlackout reports whether mutations leave a planned change in a blackout without reducing the overlap, and returns the
+// blackout's label.
 func movedIntoBlackout(d *desk.Desk, state *record.State, mutations []record.Mutation) (label string, blocked bool) {
 	given := desk.ValuesSetBy(mutations)[state.ID]
 	var with []record.Pair
@@ -74,7 +76,7 @@ func movedIntoBlackout(d *desk.Desk, state *record.State, mutations []record.Mut
 	}
 	windows := windowsInForce(d)
 	label, overlap := change.Blocked(planned, windows)
-	// Forms save start and end one at a time, so an edit that only shortens an existing overlap is on its way out.
+	// Forms save start and end one at a time, so an edit that only shortens an existing overlap is allowed.
 	_, before := change.Blocked(change.PlannedAs(state, state.Shown), windows)
 	return label, overlap > 0 && overlap >= before
 }
@@ -87,8 +89,8 @@ func Unschedule(d *desk.Desk, state *record.State, now time.Time) (draft record.
 	}
 	planned := change.PlannedAs(state, state.Shown)
 	label, overlap := change.Blocked(planned, windowsInForce(d))
-	machine, alive := d.MachineOf(state)
-	if overlap == 0 || !planned.End.After(now) || !alive || machine.Allowed(change.Scheduled, machine.Initial()) != nil {
+	machine, hasWorkflow := d.MachineOf(state)
+	if overlap == 0 || !planned.End.After(now) || !hasWorkflow || machine.Allowed(change.Scheduled, machine.Initial()) != nil {
 		return record.Draft{}, false
 	}
 	step := record.Mutation{
@@ -96,7 +98,7 @@ func Unschedule(d *desk.Desk, state *record.State, now time.Time) (draft record.
 	}
 	state.Complete(&step)
 	if d.Transitions().MissingFor(state, []record.Mutation{step}, false) != "" {
-		return record.Draft{}, false // a custom life cycle asks for something that only a person can enter
+		return record.Draft{}, false // a custom workflow requires something that only a person can enter
 	}
 	text := "This change was taken off the schedule because it lies in the blackout “" + label + "”. Plan it for another time."
 	note := record.Mutation{
@@ -119,7 +121,7 @@ func guardBlackout(c *desk.GuardContext) (*record.Reason, error) {
 	return refuseBlackout(c.Desk, c.Reader, c.Mutations)
 }
 
-// guardImportedBlackout holds an import's changes to the schedule and the status against the blackouts. Imported votes are history.
+// guardImportedBlackout checks an import's edits of the schedule and the status against the blackouts. Imported votes are history.
 func guardImportedBlackout(c *desk.GuardContext) (*record.Reason, error) {
 	planning := slices.DeleteFunc(slices.Clone(c.Mutations), func(m record.Mutation) bool {
 		return !reschedules(m) && m.Op != record.OpTransition

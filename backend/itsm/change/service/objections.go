@@ -30,9 +30,9 @@ func scheduleObjection(d *desk.Desk, planned *change.Planned) (required []string
 		return nil, desk.EndsBeforeItBegins
 	}
 	around := SurroundingsOf(d, d.Tables(), changeRules(d), planned.Start.Add(-time.Hour))
-	for _, clash := range around.Clashes(planned) {
-		if clash.Reason == change.InBlackout && !clash.Overrides {
-			return nil, change.BlackoutRefusal(clash.Label)
+	for _, conflict := range around.Clashes(planned) {
+		if conflict.Reason == change.InBlackout && !conflict.Overrides {
+			return nil, change.BlackoutRefusal(conflict.Label)
 		}
 		required = []string{change.FieldClashReason}
 	}

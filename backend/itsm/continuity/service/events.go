@@ -18,7 +18,7 @@ import (
 	"holdfast/backend/itsm/continuity/plan"
 )
 
-// Objectives gives how soon each service and asset has to be back.
+// RecoveryObjectives returns the recovery objectives of each service and asset. The result is computed once for each cache.
 func Objectives(s *desk.Shelf) map[record.ID]bia.Objective {
 	return desk.Memoise(s, objectivesKey{}, func() map[record.ID]bia.Objective {
 		return bia.Objectives(s.All(bia.Kind, nil), s.All(catalog.Service, nil))
@@ -27,19 +27,20 @@ func Objectives(s *desk.Shelf) map[record.ID]bia.Objective {
 
 type objectivesKey struct{}
 
-// StartEvent starts a plan for an outage that began at an instant, or gives the event of that occasion that runs already. Whatever is wrong with the plan,
-// it starts as long as it has a step: that is no time for putting it right. Faults: fault.Invalid, fault.Forbidden.
+// StartEvent activates a plan for an outage that began at start, or returns the event that is already running for the same occasion.
+// Any plan with at least one step can be activated, because an outage is no time to correct it. It fails with fault.Invalid or
+// fault.Forbidden.
 func StartEvent(ctx context.Context, d *desk.Desk, actor desk.Actor, of *record.State, occasion string, start time.Time) (*record.State, error) {
-	shelf := d.Shelf()
-	for _, event := range plan.Together(shelf.Naming(plan.KindEvent, plan.FieldPlan, of.ID)) {
+	records := d.Shelf()
+	for _, event := range plan.Together(records.Naming(plan.KindEvent, plan.FieldPlan, of.ID)) {
 		if plan.EndOf(event).IsZero() && event[0].Shown(plan.FieldOccasion).AsText() == occasion {
 			return event[slices.IndexFunc(event, func(one *record.State) bool { return plan.EndOf([]*record.State{one}).IsZero() })], nil
 		}
 	}
-	steps, _ := plan.Course(shelf, of)
-	services, objectives := plan.Services(steps), Objectives(shelf)
-	if shelf.Err() != nil {
-		return nil, shelf.Err()
+	steps, _ := plan.Course(records, of)
+	services, objectives := plan.Services(steps), Objectives(records)
+	if records.Err() != nil {
+		return nil, records.Err()
 	}
 	if len(steps) == 0 {
 		return nil, fault.New(fault.Invalid, "desk.StartEvent", plan.NoSteps)
@@ -58,8 +59,8 @@ func StartEvent(ctx context.Context, d *desk.Desk, actor desk.Actor, of *record.
 	return d.Create(ctx, actor, event)
 }
 
-// AddTick adds a line to the timeline of an event, also after its end: what was done on paper is written down late. One with an id that is there changes nothing.
-// Faults: fault.Invalid, fault.Forbidden.
+// AddTimelineEntry adds an entry to the timeline of an event. That also works after the event has ended, because work done on paper is
+// entered late. An entry whose id exists changes nothing. It fails with fault.Invalid or fault.Forbidden.
 func AddTick(ctx context.Context, d *desk.Desk, actor desk.Actor, event *plan.Event, tick plan.Tick, now time.Time) error {
 	if slices.ContainsFunc(event.Ticks, func(known plan.Tick) bool { return known.ID == tick.ID }) {
 		return nil
@@ -74,14 +75,14 @@ func AddTick(ctx context.Context, d *desk.Desk, actor desk.Actor, event *plan.Ev
 	return err
 }
 
-// cascadeEventStatus gives the edits with which the other records of an event follow one into its next state.
+// cascadeEventStatus returns the edits that move the other records of an event to the same new state.
 func cascadeEventStatus(d *desk.Desk, actor desk.Actor, state *record.State, mutations []record.Mutation) (drafts []record.Draft, err error) {
 	given := desk.ValuesSetBy(mutations)[state.ID]
 	if to := given[trait.FieldStatus].AsText(); to == "" || to == plan.Cancelled {
 		return nil, nil // cancelling a duplicate must not cancel the event that it duplicates
 	}
-	shelf := d.Shelf()
-	for _, other := range plan.RecordsOf(shelf, state) {
+	records := d.Shelf()
+	for _, other := range plan.RecordsOf(records, state) {
 		if other.ID == state.ID || !other.Shown(trait.FieldStatus).Equal(state.Shown(trait.FieldStatus)) {
 			continue
 		}
@@ -90,13 +91,13 @@ func cascadeEventStatus(d *desk.Desk, actor desk.Actor, state *record.State, mut
 			result := cmp.Or(given[plan.FieldResult].AsText(), state.Shown(plan.FieldResult).AsText())
 			step.With = []record.Pair{{Field: plan.FieldResult, Value: record.Text(result)}}
 		}
-		fitting, err := d.PrepareMutations(other, actor.Person, "edit", []record.Mutation{step})
+		prepared, err := d.PrepareMutations(other, actor.Person, "edit", []record.Mutation{step})
 		if err != nil {
 			return nil, err
 		}
-		drafts = append(drafts, record.Draft{Space: other.Space, Author: actor.Person, Action: "edit", Mutations: fitting})
+		drafts = append(drafts, record.Draft{Space: other.Space, Author: actor.Person, Action: "edit", Mutations: prepared})
 	}
-	return drafts, shelf.Err()
+	return drafts, records.Err()
 }
 
 // eventRecords returns all records of one event. There are several if people started the plan while they were disconnected.

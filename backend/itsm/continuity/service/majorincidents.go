@@ -20,7 +20,7 @@ import (
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
-// ProposeMajor proposes an incident as a major one, or gives the proposal that there is.
+// ProposeMajor proposes an incident as a major incident, or returns the existing proposal.
 func ProposeMajor(ctx context.Context, d *desk.Desk, actor desk.Actor, incident *record.State) (*record.State, error) {
 	if known := d.Shelf().Naming(major.Kind, major.FieldIncident, incident.ID); len(known) > 0 {
 		return known[0], nil
@@ -30,7 +30,8 @@ func ProposeMajor(ctx context.Context, d *desk.Desk, actor desk.Actor, incident 
 	}})
 }
 
-// cascadeMajorFlag marks the ticket of a major incident that is accepted, so that it never closes by itself, and takes the mark off one that is demoted.
+// cascadeMajorFlag sets the major flag on the ticket of a major incident, so that it never closes automatically, and clears it if the
+// proposal is rejected.
 func cascadeMajorFlag(d *desk.Desk, actor desk.Actor, state *record.State, mutations []record.Mutation) ([]record.Draft, error) {
 	to := desk.ValuesSetBy(mutations)[state.ID][trait.FieldStatus].AsText()
 	if to == "" {
@@ -44,19 +45,21 @@ func cascadeMajorFlag(d *desk.Desk, actor desk.Actor, state *record.State, mutat
 	return d.DraftsOf(actor, desk.Intent{Record: incident.ID, Mutations: []record.Mutation{incident.Setting(ticket.FieldMajor, record.Flag(marked))}})
 }
 
-// MajorUpdate is an update of a major incident, and where it goes.
+// MajorUpdate is a status update of a major incident, with its audience.
 type MajorUpdate struct {
 	major.Update
-	Callers bool      // to those of its incident and of all open parts of that
-	Heading string    // of the outage that the first public update makes; "": its service. The ticket's title is not for the public
-	Next    time.Time // when the status page promises the next one
+	Callers bool // send it to the requesters of the incident and of its open child tickets
+	// of the outage that the first public update creates; "" means the service's name, because the ticket's title is not public
+	Heading string
+	Next    time.Time // when the status page says that the next update is due
 }
 
-// PostMajorUpdate writes an update to the callers and on the status page, as asked, and notes who was told: all of it or nothing. Faults: fault.Invalid, fault.Forbidden.
-func PostMajorUpdate(ctx context.Context, d *desk.Desk, actor desk.Actor, state *record.State, telling MajorUpdate) error {
+// PostMajorUpdate sends an update to the requesters and the status page, as requested, and records who was informed, all in one batch.
+// It fails with fault.Invalid or fault.Forbidden.
+func PostMajorUpdate(ctx context.Context, d *desk.Desk, actor desk.Actor, state *record.State, update MajorUpdate) error {
 	const op = "desk.Tell"
-	telling.Text, telling.Others = strings.TrimSpace(telling.Text), strings.TrimSpace(telling.Others)
-	if telling.Text == "" || !telling.Callers && !telling.Public && telling.Others == "" {
+	update.Text, update.Others = strings.TrimSpace(update.Text), strings.TrimSpace(update.Others)
+	if update.Text == "" || !update.Callers && !update.Public && update.Others == "" {
 		return fault.New(fault.Invalid, op, "Write down what people are told, and say who is.")
 	}
 	incident, err := d.Find(op, state.Shown(major.FieldIncident).AsRef())
@@ -64,21 +67,21 @@ func PostMajorUpdate(ctx context.Context, d *desk.Desk, actor desk.Actor, state 
 		return err
 	}
 	var drafts []record.Draft
-	if telling.Callers {
-		if drafts, err = toCallers(d, actor, state, telling.Text); err != nil {
+	if update.Callers {
+		if drafts, err = requesterReplies(d, actor, state, update.Text); err != nil {
 			return err
 		}
-		telling.Tickets = len(drafts)
+		update.Tickets = len(drafts)
 	}
-	if telling.Public {
-		public, err := toStatusPage(d, actor, state, incident, &telling)
+	if update.Public {
+		public, err := statusPageDrafts(d, actor, state, incident, &update)
 		if err != nil {
 			return err
 		}
 		drafts = append(drafts, public...)
 	}
 	noted, err := d.DraftsOf(actor, desk.Intent{
-		Record: state.ID, Action: "update", Mutations: []record.Mutation{{Op: record.OpAppend, Field: major.FieldUpdates, Value: telling.Value()}},
+		Record: state.ID, Action: "update", Mutations: []record.Mutation{{Op: record.OpAppend, Field: major.FieldUpdates, Value: update.Value()}},
 	})
 	if err == nil {
 		_, err = d.Store().Append(ctx, append(drafts, noted...)...)
@@ -86,21 +89,21 @@ func PostMajorUpdate(ctx context.Context, d *desk.Desk, actor desk.Actor, state 
 	return err
 }
 
-// MajorTickets gives the ticket of a major incident, followed by those that are part of either.
+// MajorTickets returns the ticket of a major incident, followed by the child tickets of that ticket and of the major incident.
 func MajorTickets(d *desk.Desk, state *record.State) ([]*record.State, error) {
 	incident, err := d.Store().View(state.Shown(major.FieldIncident).AsRef())
 	if incident == nil {
 		return nil, err
 	}
-	reports, met := []*record.State{incident}, map[record.ID]bool{incident.ID: true}
-	for _, whole := range []*record.State{incident, state} {
-		parts, err := ticketservice.Parts(d, whole)
+	reports, seen := []*record.State{incident}, map[record.ID]bool{incident.ID: true}
+	for _, parent := range []*record.State{incident, state} {
+		parts, err := ticketservice.Parts(d, parent)
 		if err != nil {
 			return nil, err
 		}
 		for _, part := range parts {
-			if !met[part.ID] {
-				met[part.ID] = true
+			if !seen[part.ID] {
+				seen[part.ID] = true
 				reports = append(reports, part)
 			}
 		}
@@ -108,7 +111,8 @@ func MajorTickets(d *desk.Desk, state *record.State) ([]*record.State, error) {
 	return reports, nil
 }
 
-func toCallers(d *desk.Desk, actor desk.Actor, state *record.State, text string) (drafts []record.Draft, err error) {
+// requesterReplies returns a reply with the text for each active ticket of a major incident.
+func requesterReplies(d *desk.Desk, actor desk.Actor, state *record.State, text string) (drafts []record.Draft, err error) {
 	reports, err := MajorTickets(d, state)
 	if err != nil {
 		return nil, err
@@ -117,11 +121,11 @@ func toCallers(d *desk.Desk, actor desk.Actor, state *record.State, text string)
 		if !d.IsActive(one) {
 			continue
 		}
-		said, err := d.NewEntry(one, trait.FieldReplies, text)
+		entry, err := d.NewEntry(one, trait.FieldReplies, text)
 		if err != nil {
 			return nil, err
 		}
-		reply, err := d.DraftsOf(actor, desk.Intent{Record: one.ID, Action: "reply", Mutations: []record.Mutation{said}})
+		reply, err := d.DraftsOf(actor, desk.Intent{Record: one.ID, Action: "reply", Mutations: []record.Mutation{entry}})
 		if err != nil {
 			return nil, err
 		}
@@ -130,15 +134,16 @@ func toCallers(d *desk.Desk, actor desk.Actor, state *record.State, text string)
 	return drafts, nil
 }
 
-// toStatusPage writes an update on the outages of a major incident, of which the first update makes one. Once it is over, they end when it was.
-func toStatusPage(d *desk.Desk, actor desk.Actor, state, incident *record.State, telling *MajorUpdate) (drafts []record.Draft, err error) {
-	fields := map[string]record.Value{outage.FieldMessage: record.Text(telling.Text), outage.FieldNextUpdate: record.Instant(clock.At(telling.Next))}
+// statusPageDrafts returns the edits that publish an update on the outages of a major incident. The first update creates an outage.
+// Once the incident is over, its outages get its end time.
+func statusPageDrafts(d *desk.Desk, actor desk.Actor, state, incident *record.State, update *MajorUpdate) (drafts []record.Draft, err error) {
+	fields := map[string]record.Value{outage.FieldMessage: record.Text(update.Text), outage.FieldNextUpdate: record.Instant(clock.At(update.Next))}
 	resolved := major.OverSince(state)
 	if !resolved.IsZero() {
 		fields[trait.FieldEnd] = record.Instant(clock.At(resolved))
 	}
-	shelf := d.Shelf()
-	known := shelf.Linked(outage.Kind, state)
+	records := d.Shelf()
+	known := records.Linked(outage.Kind, state)
 	for _, one := range known {
 		over := len(one.Shown(trait.FieldEnd)) > 0
 		if over && resolved.IsZero() {
@@ -150,21 +155,21 @@ func toStatusPage(d *desk.Desk, actor desk.Actor, state, incident *record.State,
 				intent.Mutations = append(intent.Mutations, one.Setting(name, fields[name]))
 			}
 		}
-		told, err := d.DraftsOf(actor, intent)
+		edits, err := d.DraftsOf(actor, intent)
 		if err != nil {
 			return nil, err
 		}
-		drafts = append(drafts, told...)
+		drafts = append(drafts, edits...)
 	}
-	if len(drafts) > 0 || shelf.Err() != nil {
-		return drafts, shelf.Err()
+	if len(drafts) > 0 || records.Err() != nil {
+		return drafts, records.Err()
 	}
-	heading := cmp.Or(strings.TrimSpace(telling.Heading), d.NameOf(incident.Shown(trait.FieldService).AsRef()))
+	heading := cmp.Or(strings.TrimSpace(update.Heading), d.NameOf(incident.Shown(trait.FieldService).AsRef()))
 	if heading == "" {
 		return nil, fault.New(fault.Invalid, "desk.Tell", "Its ticket names no service. Give it a heading for the status page.")
 	}
 	fields[trait.FieldTitle], fields[outage.FieldExtent] = record.Text(heading), record.Text(outage.Down)
-	if len(known) == 0 { // a relapse begins now
+	if len(known) == 0 { // a recurrence starts now instead
 		fields[trait.FieldStart] = record.Instant(incident.Created.When())
 	}
 	elements := map[string][]record.Value{record.FieldLinks: {record.Link{As: link.RelatesTo, To: state.ID}.Value()}}

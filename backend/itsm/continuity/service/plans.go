@@ -11,7 +11,8 @@ import (
 	"holdfast/backend/itsm/continuity/plan"
 )
 
-// refuseCycles refuses what would close a circle in a plan. It is asked on the author's device alone: a circle that two people close apart is shown to both.
+// refuseCycles refuses an edit that would create a dependency cycle in a plan. It runs only on the author's device; a cycle that two
+// people create while disconnected is shown to both afterwards.
 func refuseCycles(c *desk.GuardContext) (*record.Reason, error) {
 	d, mutations := c.Desk, c.Mutations
 	for i := range mutations {
@@ -19,30 +20,30 @@ func refuseCycles(c *desk.GuardContext) (*record.Reason, error) {
 		if m.Op == record.OpRemove || !plan.Guarded(m.Field) {
 			continue
 		}
-		shelf := d.Shelf()
+		records := d.Shelf()
 		var of record.ID
 		if m.Field == plan.FieldIncludes {
 			of = desk.ValuesSetBy(mutations)[m.Record][plan.FieldPlan].AsRef()
 		}
-		if step := shelf.One(m.Record); step != nil {
+		if step := records.One(m.Record); step != nil {
 			of = cmp.Or(of, step.Shown(plan.FieldPlan).AsRef())
 		}
-		if why := plan.Refusal(shelf, of, m.Record, m.Field, m.Value); why != "" {
+		if why := plan.Refusal(records, of, m.Record, m.Field, m.Value); why != "" {
 			return desk.Invalid(why), nil
 		}
-		if shelf.Err() != nil {
-			return nil, shelf.Err()
+		if records.Err() != nil {
+			return nil, records.Err()
 		}
 	}
 	return nil, nil
 }
 
-// activationObjection says why a plan cannot be put into force; "": it can.
+// activationObjection returns the first finding that keeps a plan from being put into force, or "".
 func activationObjection(d *desk.Desk, state *record.State) string {
-	shelf := d.Shelf()
-	_, findings := plan.Check(shelf, state)
-	if shelf.Err() != nil {
-		return fault.SentenceOf(shelf.Err())
+	records := d.Shelf()
+	_, findings := plan.Check(records, state)
+	if records.Err() != nil {
+		return fault.SentenceOf(records.Err())
 	}
 	for _, finding := range findings {
 		if finding.Blocks {
@@ -52,19 +53,19 @@ func activationObjection(d *desk.Desk, state *record.State) string {
 	return ""
 }
 
-// guessedMinutes stand in for the duration of a runbook's step until somebody knows better.
-const guessedMinutes = 10
+// defaultStepMinutes is the duration of a step taken from a runbook, until somebody estimates it.
+const defaultStepMinutes = 10
 
-// PlanFromRunbook makes a draft whose steps are those of a runbook in Markdown, one after the other, in one edit. Faults: fault.Invalid (no steps, or more than
-// plan.StepsMax), fault.Forbidden.
+// PlanFromRunbook creates a draft plan with the steps of a Markdown runbook, in sequence, in one edit. It fails with fault.Invalid if
+// there are no steps or more than plan.StepsMax, and with fault.Forbidden.
 func PlanFromRunbook(ctx context.Context, d *desk.Desk, actor desk.Actor, title, markdown string) (*record.State, error) {
 	const op = "desk.PlanFromRunbook"
-	whole, steps := plan.Outline(title, markdown)
+	overview, steps := plan.Outline(title, markdown)
 	if len(steps) == 0 || len(steps) > plan.StepsMax {
 		return nil, fault.Newf(fault.Invalid, op, "A plan has 1 to %d steps, and this text has %d. Choose another one.", plan.StepsMax, len(steps))
 	}
 	draft, id, err := d.DraftOf(actor, desk.Creation{Kind: plan.KindPlan, Fields: map[string]record.Value{
-		trait.FieldTitle: record.Text(whole.Title), trait.FieldDescription: record.Text(whole.Text), trait.FieldOwner: record.Ref(actor.Person),
+		trait.FieldTitle: record.Text(overview.Title), trait.FieldDescription: record.Text(overview.Text), trait.FieldOwner: record.Ref(actor.Person),
 	}})
 	if err != nil {
 		return nil, err
@@ -75,7 +76,7 @@ func PlanFromRunbook(ctx context.Context, d *desk.Desk, actor desk.Actor, title,
 			Kind: plan.KindStep, Elements: map[string][]record.Value{plan.FieldAfter: before},
 			Fields: map[string]record.Value{
 				trait.FieldTitle: record.Text(step.Title), trait.FieldDescription: record.Text(step.Text),
-				plan.FieldPlan: record.Ref(id), plan.FieldMinutes: record.Integer(guessedMinutes),
+				plan.FieldPlan: record.Ref(id), plan.FieldMinutes: record.Integer(defaultStepMinutes),
 			},
 		})
 		if err != nil {

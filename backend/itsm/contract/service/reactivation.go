@@ -8,7 +8,7 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// reactivateContracts makes the expired contracts active again that an edit shows to be still running. derived are its other consequences.
+// reactivateContracts makes an expired contract active again if an edit shows that it is still running.
 func reactivateContracts(c *desk.EffectContext) (steps []record.Mutation) {
 	d, r, e, touched, derived, received := c.Desk, c.Reader, c.Edit, c.Touched, c.Derived, c.Received
 	for _, id := range desk.RecordsUpdatedBy(e) {
@@ -17,9 +17,9 @@ func reactivateContracts(c *desk.EffectContext) (steps []record.Mutation) {
 			continue
 		}
 		before, err := r.Committed(id)
-		machine, alive := d.MachineOf(state)
+		machine, hasWorkflow := d.MachineOf(state)
 		if err != nil || before == nil || before.Text(trait.FieldStatus) != contract.Expired ||
-			!alive || machine.Allowed(contract.Expired, contract.Active) != nil {
+			!hasWorkflow || machine.Allowed(contract.Expired, contract.Active) != nil {
 			continue
 		}
 		var with []record.Pair

@@ -14,7 +14,8 @@ import (
 	"holdfast/backend/itsm/contract"
 )
 
-// RenewAutomatically gives the system's edit with which a record goes on that nobody has ended in time; next is when that is due, zero: never.
+// RenewAutomatically returns the system edit that renews a contract for which nobody gave notice in time. If it is not due yet, next is
+// when it will be, or zero.
 func RenewAutomatically(d *desk.Desk, r record.Reader, state *record.State, now time.Time) (draft record.Draft, due bool, next clock.Stamp) {
 	if state.Archived {
 		return record.Draft{}, false, 0
@@ -30,7 +31,7 @@ func RenewAutomatically(d *desk.Desk, r record.Reader, state *record.State, now 
 	return record.Draft{Space: state.Space, Action: desk.ActionProlong, Mutations: mutations}, true, 0
 }
 
-// hasSuccessor reports whether another record that people have agreed to takes the place of one.
+// hasSuccessor reports whether an approved, open contract is linked as the renewal of this one.
 func hasSuccessor(d *desk.Desk, r record.Reader, state *record.State) bool {
 	links, err := d.Links(state)
 	return err == nil && slices.ContainsFunc(links, func(l desk.Linked) bool {
@@ -41,13 +42,13 @@ func hasSuccessor(d *desk.Desk, r record.Reader, state *record.State) bool {
 		if err != nil || next == nil || next.Archived || d.PhaseOf(next) != string(workflow.Open) {
 			return false
 		}
-		machine, alive := d.Machine(next.Kind)
-		return alive && machine.Granted(next.Shown(trait.FieldStatus).AsText())
+		machine, hasWorkflow := d.Machine(next.Kind)
+		return hasWorkflow && machine.Granted(next.Shown(trait.FieldStatus).AsText())
 	})
 }
 
-// isRenewalObsolete reports whether a record goes on no longer, or has done so already.
+// isRenewalObsolete reports whether a proposed renewal is no longer due, or has already happened.
 func isRenewalObsolete(d *desk.Desk, r record.Reader, state *record.State, e *record.Edit, received clock.Stamp) bool {
-	owed, due, _ := RenewAutomatically(d, r, state, min(e.Time, received).Time())
-	return !due || !slices.EqualFunc(owed.Mutations, e.Mutations, func(a, b record.Mutation) bool { return a.Field == b.Field && a.Value.Equal(b.Value) })
+	pending, due, _ := RenewAutomatically(d, r, state, min(e.Time, received).Time())
+	return !due || !slices.EqualFunc(pending.Mutations, e.Mutations, func(a, b record.Mutation) bool { return a.Field == b.Field && a.Value.Equal(b.Value) })
 }

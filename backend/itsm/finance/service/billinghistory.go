@@ -28,7 +28,7 @@ func dateBillingInputs(c *desk.EffectContext) []record.Mutation {
 	if err != nil {
 		return nil
 	}
-	b := billingEdit{shelf: d.ShelfOn(r), before: before, after: state, zone: d.ZoneOf(state.Space), at: e.Time.Time()}
+	b := billingEdit{records: d.ShelfOn(r), before: before, after: state, zone: d.ZoneOf(state.Space), at: e.Time.Time()}
 	for i := range e.Mutations {
 		m := &e.Mutations[i]
 		if m.Record == state.ID && m.Field == trait.FieldBillingHistory {
@@ -57,16 +57,18 @@ func dateBillingInputs(c *desk.EffectContext) []record.Mutation {
 
 // billingEdit is a record before and after an edit. before is nil for a new record.
 type billingEdit struct {
-	shelf         *desk.Shelf
+	records       *desk.Shelf
 	before, after *record.State
 	unlinked      []record.ID // records whose links the edit removes
 	zone          *time.Location
 	at            time.Time
 }
 
+// revise compares one billing input before and after the edit. It returns the previous version and how to date the new one, and reports
+// whether the input changed. dated is true if the edit sets the effective date itself.
 func (b billingEdit) revise(input finance.Input, dated bool) (previous finance.Version, revision finance.Revision, revised bool) {
 	today := sla.DateOf(b.at.In(b.zone))
-	if b.before == nil { // a record that an import brings with its own creation time keeps the past that it had
+	if b.before == nil { // an imported record with its own creation time is not dated today
 		return previous, finance.Revision{From: today}, input.StartsEmpty && !dated && b.after.Created.On == 0
 	}
 	if b.before.Kind == contract.Contract && !slices.Contains(finance.SignedStates(), b.before.Text(trait.FieldStatus)) {
@@ -75,8 +77,8 @@ func (b billingEdit) revise(input finance.Input, dated bool) (previous finance.V
 	if !dated && b.settlesConflict(input) {
 		return previous, revision, false
 	}
-	previous = input.Current(b.before, paidServices(b.shelf, b.before, b.unlinked), b.zone)
-	remaining := slices.DeleteFunc(paidServices(b.shelf, b.after, nil), func(id record.ID) bool {
+	previous = input.Current(b.before, paidServices(b.records, b.before, b.unlinked), b.zone)
+	remaining := slices.DeleteFunc(paidServices(b.records, b.after, nil), func(id record.ID) bool {
 		return slices.Contains(b.unlinked, id) &&
 			!slices.ContainsFunc(record.LinksOf(b.after), func(l record.Link) bool { return l.To == id })
 	})
@@ -90,7 +92,7 @@ func (b billingEdit) revise(input finance.Input, dated bool) (previous finance.V
 func (b billingEdit) newLinksToUnknown() (ids []record.ID) {
 	before := record.LinksOf(b.before)
 	for _, added := range record.LinksOf(b.after) {
-		if !slices.Contains(before, added) && b.shelf.One(added.To) == nil {
+		if !slices.Contains(before, added) && b.records.One(added.To) == nil {
 			ids = append(ids, added.To)
 		}
 	}
@@ -133,7 +135,7 @@ func Timeline(s *desk.Shelf, state *record.State, input finance.Input, now time.
 		committed, err := s.Desk().Store().Committed(state.ID)
 		s.Fail(err)
 		dated := state.Fields[input.Date].Pending && (committed != nil || !current.From.IsZero())
-		previous, revision, revised := billingEdit{shelf: s, before: committed, after: state, zone: zone, at: now}.revise(input, dated)
+		previous, revision, revised := billingEdit{records: s, before: committed, after: state, zone: zone, at: now}.revise(input, dated)
 		if revision.Keep {
 			versions = append(versions, previous)
 		}

@@ -7,7 +7,7 @@ import (
 	"holdfast/backend/service/metrics"
 )
 
-// invalidRateMessage tells how an exchange rate is written.
+// invalidRateMessage explains the format of an exchange rate.
 const invalidRateMessage = "Write the exchange rate as a number without thousands separators, such as 0.92."
 
 func guardExchangeRate(c *desk.GuardContext) (*record.Reason, error) {

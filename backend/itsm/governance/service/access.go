@@ -14,30 +14,30 @@ import (
 	"holdfast/backend/service/task"
 )
 
-// GrantOf gives an access with what it names.
+// GrantOf wraps the record of an access grant so that it can look up the records that it refers to.
 func GrantOf(s *desk.Shelf, state *record.State) governance.Grant {
 	return governance.Grant{State: state, Find: s.One}
 }
 
-// HasConflictingRight reports whether a person has or awaits a right that excludes another.
+// HasConflictingRight reports whether a person holds or has requested a right that is mutually exclusive with the given one.
 func HasConflictingRight(s *desk.Shelf, holder, right record.ID) bool {
 	return s.One(right) != nil && slices.ContainsFunc(s.Naming(governance.KindGrant, governance.FieldHolder, holder), func(other *record.State) bool {
 		return slices.Contains(governance.InForce(), other.Text(trait.FieldStatus)) && governance.Exclude(s.One(right), GrantOf(s, other).Right())
 	})
 }
 
-// AccessEdits gives the system's edits that end what has to end, put accesses before their reviewers, and make and finish the tasks. site has those of people
-// without one.
+// AccessEdits returns the system edits that end expired access grants, add grants to running review campaigns, and create and finish
+// their tasks. site takes the tasks for people who have no site.
 func AccessEdits(d *desk.Desk, site string, now time.Time) (drafts []record.Draft, err error) {
-	shelf := d.AgreedShelf()
-	campaigns := shelf.All(governance.KindCampaign, map[string][]string{trait.FieldStatus: {governance.UnderWay}})
-	homes := map[record.ID]string{}
-	for _, state := range shelf.All(governance.KindGrant, map[string][]string{trait.FieldStatus: governance.InForce()}) {
-		grant, holder := GrantOf(shelf, state), state.Ref(governance.FieldHolder)
-		if homes[holder] == "" {
-			homes[holder] = shelf.SiteOf(cmp.Or(shelf.One(holder), state), site)
+	records := d.AgreedShelf()
+	campaigns := records.All(governance.KindCampaign, map[string][]string{trait.FieldStatus: {governance.UnderWay}})
+	sites := map[record.ID]string{}
+	for _, state := range records.All(governance.KindGrant, map[string][]string{trait.FieldStatus: governance.InForce()}) {
+		grant, holder := GrantOf(records, state), state.Ref(governance.FieldHolder)
+		if sites[holder] == "" {
+			sites[holder] = records.SiteOf(cmp.Or(records.One(holder), state), site)
 		}
-		if to, ending := grant.Next(now.In(d.ZoneOf(record.SiteSpace(homes[holder])))); to != "" {
+		if to, ending := grant.Next(now.In(d.ZoneOf(record.SiteSpace(sites[holder])))); to != "" {
 			drafts = append(drafts, accessTransition(state, to, state.Setting(governance.FieldEnding, record.Text(ending))))
 			continue
 		}
@@ -47,8 +47,8 @@ func AccessEdits(d *desk.Desk, site string, now time.Time) (drafts []record.Draf
 				drafts = append(drafts, record.Draft{Space: state.Space, Action: desk.ActionAccess, Mutations: []record.Mutation{joins}})
 			}
 		}
-		for _, wanted := range accessTasks(shelf, grant) {
-			if wanted.Site = homes[holder]; shelf.One(wanted.ID) == nil {
+		for _, wanted := range accessTasks(records, grant) {
+			if wanted.Site = sites[holder]; records.One(wanted.ID) == nil {
 				draft, _, err := d.DraftOf(desk.Actor{}, wanted)
 				if err != nil {
 					return nil, err
@@ -57,7 +57,7 @@ func AccessEdits(d *desk.Desk, site string, now time.Time) (drafts []record.Draf
 			}
 		}
 	}
-	return append(drafts, finishObsoleteAccessTasks(shelf)...), shelf.Err()
+	return append(drafts, finishObsoleteAccessTasks(records)...), records.Err()
 }
 
 func accessTransition(state *record.State, to string, more ...record.Mutation) record.Draft {
@@ -66,7 +66,7 @@ func accessTransition(state *record.State, to string, more ...record.Mutation) r
 	return record.Draft{Space: state.Space, Action: desk.ActionAccess, Mutations: append([]record.Mutation{step}, more...)}
 }
 
-// accessTasks gives those that an access calls for now. Their ids follow from the edits that caused them.
+// accessTasks returns the tasks that an access grant currently needs. Their ids are derived from the edits that caused them.
 func accessTasks(s *desk.Shelf, grant governance.Grant) (tasks []desk.Creation) {
 	right := grant.Right()
 	owner := s.One(right.Ref(trait.FieldOwner))
@@ -95,7 +95,8 @@ func accessTasks(s *desk.Shelf, grant governance.Grant) (tasks []desk.Creation) 
 	return tasks
 }
 
-// finishObsoleteAccessTasks ends those that are no longer called for: as done where a proof came after them.
+// finishObsoleteAccessTasks closes the access tasks that are no longer needed: as done if the proof was recorded after their creation,
+// and otherwise as dropped.
 func finishObsoleteAccessTasks(s *desk.Shelf) (drafts []record.Draft) {
 	grants := uuid.UUIDs(s.Desk().Having(governance.KindGrant, nil)).Strings()
 	if len(grants) == 0 {

@@ -7,8 +7,8 @@ import (
 	"holdfast/backend/itsm/governance"
 )
 
-// attestedByOther says why the author may not apply a mutation to a record, or "" if they may.
-func attestedByOther(s *desk.Shelf, state *record.State, author record.ID, m *record.Mutation, imports bool) string {
+// attestationRefusal returns why the author may not overwrite or archive what another person has attested, or "" if they may.
+func attestationRefusal(s *desk.Shelf, state *record.State, author record.ID, m *record.Mutation, imports bool) string {
 	switch {
 
 	case state.Kind == governance.KindEvidence && state.Created.Author != author:
@@ -23,7 +23,7 @@ func attestedByOther(s *desk.Shelf, state *record.State, author record.ID, m *re
 			return "Only the author of this finding or the owner of its audit can regrade, move or archive it."
 		}
 	case state.Kind == governance.KindRisk && state.Origin(trait.FieldStatus).Author != author:
-		// Other edits of an accepted risk reopen the decision; see askedAgain.
+		// Other edits of an accepted risk send it back for approval.
 		status := state.Text(trait.FieldStatus)
 		decided := status == governance.Closed || status == governance.Accepted && imports
 		if decided && desk.Overwrites(state, m, governance.FieldLikelihood, governance.FieldImpact, governance.FieldLoss, governance.FieldRate) {
@@ -43,6 +43,6 @@ func attestedByOther(s *desk.Shelf, state *record.State, author record.ID, m *re
 }
 
 func guardAttestation(c *desk.GuardContext) (*record.Reason, error) {
-	why := attestedByOther(c.Shelf, c.Shelf.One(c.Mutation.Record), c.Author, c.Mutation, c.Action == desk.ActionImport)
+	why := attestationRefusal(c.Shelf, c.Shelf.One(c.Mutation.Record), c.Author, c.Mutation, c.Action == desk.ActionImport)
 	return desk.Forbidden(why), nil
 }

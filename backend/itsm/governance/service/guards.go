@@ -15,22 +15,22 @@ import (
 	"holdfast/backend/itsm/ticket/visit"
 )
 
-// transitionObjection says why a risk, an audit or an access cannot come to a state; "": it can.
+// transitionObjection returns why a risk, an audit or an access grant cannot enter a state, or "".
 func transitionObjection(d *desk.Desk, state *record.State, to string) string {
-	switch shelf := d.Shelf(); {
-	case state.Kind == governance.KindRisk && to == governance.Accepted && len(shelf.Naming(governance.KindAlternative, governance.FieldRisk, state.ID)) == 0:
+	switch records := d.Shelf(); {
+	case state.Kind == governance.KindRisk && to == governance.Accepted && len(records.Naming(governance.KindAlternative, governance.FieldRisk, state.ID)) == 0:
 		return "A risk is accepted only beside an alternative. Add what could be done instead."
-	case state.Kind == governance.KindRisk && to == governance.Treated && shelf.One(state.Ref(governance.FieldChosen)) == nil:
+	case state.Kind == governance.KindRisk && to == governance.Treated && records.One(state.Ref(governance.FieldChosen)) == nil:
 		return "Choose one of the alternatives first."
 	case state.Kind == governance.KindAudit && to == governance.Closed:
-		if slices.ContainsFunc(shelf.Naming(governance.KindFinding, governance.FieldAudit, state.ID), func(one *record.State) bool { return !d.IsFinished(one) }) {
+		if slices.ContainsFunc(records.Naming(governance.KindFinding, governance.FieldAudit, state.ID), func(one *record.State) bool { return !d.IsFinished(one) }) {
 			return "Close its findings first."
 		}
 	case state.Kind == governance.KindGrant && to == governance.Granted:
 		if state.Text(governance.FieldEnding) != "" {
 			return "A rule ends this access. Its reviewer can answer anew, or it is requested again."
 		}
-		if HasConflictingRight(shelf, state.Ref(governance.FieldHolder), state.Ref(governance.FieldRight)) {
+		if HasConflictingRight(records, state.Ref(governance.FieldHolder), state.Ref(governance.FieldRight)) {
 			return conflictingRightsMessage
 		}
 	}
@@ -39,7 +39,8 @@ func transitionObjection(d *desk.Desk, state *record.State, to string) string {
 
 const conflictingRightsMessage = "This person has, or has asked for, a right that nobody may have together with this one. End that first."
 
-// validateMutation says why a person may not make a mutation; "": they may. given is all that the edit sets in its record.
+// validateMutation returns why a person may not make a mutation of a governance record, or "". given holds all values that the edit
+// sets on that record.
 func validateMutation(s *desk.Shelf, author record.ID, m *record.Mutation, given map[string]record.Value) string {
 	if rate := given[governance.FieldRate].AsText(); rate != "" {
 		if _, readable := governance.Rate(rate); !readable {
@@ -72,7 +73,8 @@ func validateMutation(s *desk.Shelf, author record.ID, m *record.Mutation, given
 	return ""
 }
 
-// isReportedBeforeKnown reports whether an edit has a breach reported before anybody knew of it, which would count as in time.
+// isReportedBeforeKnown reports whether an edit dates the notification of a data breach before its discovery, which would count as on
+// time.
 func isReportedBeforeKnown(s *desk.Shelf, id record.ID, given map[string]record.Value) bool {
 	if len(given[governance.FieldAwareAt])+len(given[governance.FieldAuthorityAt])+len(given[governance.FieldPeopleAt]) == 0 {
 		return false
@@ -85,14 +87,14 @@ func isReportedBeforeKnown(s *desk.Shelf, id record.ID, given map[string]record.
 		if len(value) == 0 {
 			return time.Time{}
 		}
-		return value.AsInstant().Time().Truncate(time.Minute) // people write no seconds
+		return value.AsInstant().Time().Truncate(time.Minute) // people enter no seconds
 	}
-	return slices.ContainsFunc([]time.Time{at(governance.FieldAuthorityAt), at(governance.FieldPeopleAt)}, func(told time.Time) bool {
-		return !told.IsZero() && told.Before(at(governance.FieldAwareAt))
+	return slices.ContainsFunc([]time.Time{at(governance.FieldAuthorityAt), at(governance.FieldPeopleAt)}, func(notified time.Time) bool {
+		return !notified.IsZero() && notified.Before(at(governance.FieldAwareAt))
 	})
 }
 
-// supportsRetention reports whether a list as people write it is of records that a retention rule can take.
+// supportsRetention reports whether the record selection of a retention rule names a kind to which retention can apply.
 func supportsRetention(d *desk.Desk, list string) bool {
 	word, _ := governance.ReadList(list)
 	kind, known := d.Kinds().Called(word)

@@ -6,7 +6,7 @@ import (
 	"holdfast/backend/itsm/integration/connection"
 )
 
-// Connections gives all that nodes work for.
+// Connections returns all connections that nodes serve, such as mailboxes.
 func Connections(s *desk.Shelf) (all []*record.State) {
 	for _, kind := range connection.Served() {
 		all = append(all, s.All(kind, nil)...)

@@ -9,7 +9,7 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// FileDelay says, in a mailbox's language, that a reply is waiting for one of its files.
+// FileDelayNote returns the text, in a mailbox's language, which says that a reply is waiting for one of its files.
 func FileDelay(mailbox *record.State, file string) string {
 	return fmt.Sprintf(desk.InLanguage(mailbox,
 		"A reply has not been mailed yet, because its file %s has not reached the node. It goes out once the author's device has synced.",

@@ -17,18 +17,18 @@ import (
 // audience returns the tickets whose people may read a mail that becomes a reply on a merge target. An agent's mail is for the
 // requesters that it is addressed to. Any other mail stays with the conversation that it continues, or else with its author's tickets.
 func (s *mailRouter) audience(t thread, author record.ID) []record.ID {
-	if len(ticketservice.MergedTickets(s.shelf, t.about)) == 0 {
+	if len(ticketservice.MergedTickets(s.records, t.about)) == 0 {
 		return nil
 	}
-	own := ticketservice.MergeAudience(s.shelf, t.about, func(one *record.State) bool { return ticketservice.TakesPart(one, author) })
+	own := ticketservice.MergeAudience(s.records, t.about, func(one *record.State) bool { return ticketservice.TakesPart(one, author) })
 	continued := slices.DeleteFunc(slices.Clone(own), func(id record.ID) bool { return !slices.Contains(t.audience, id) })
-	addressed := ticketservice.MergeAudience(s.shelf, t.about, func(one *record.State) bool {
+	addressed := ticketservice.MergeAudience(s.records, t.about, func(one *record.State) bool {
 		return slices.ContainsFunc(s.otherRecipients(), func(to mail.Address) bool {
 			person := s.Book.At(to.Email)
 			return person != nil && person.ID == one.Ref(trait.FieldCaller)
 		})
 	})
-	byAgent := s.sentByAgent() && !ticketservice.IsRequester(s.shelf, t.about, author)
+	byAgent := s.sentByAgent() && !ticketservice.IsRequester(s.records, t.about, author)
 	switch {
 	case byAgent && len(addressed) > 0:
 		return addressed
@@ -40,16 +40,16 @@ func (s *mailRouter) audience(t thread, author record.ID) []record.ID {
 	return own
 }
 
-// audienceOfTraffic returns the tickets whose conversation a received mail or a delivery belongs to: the audience of the reply that
+// audienceOfMailRecord returns the tickets whose conversation a received mail or a delivery belongs to: the audience of the reply that
 // it became or announced, or else the record that it is about.
-func (s *mailRouter) audienceOfTraffic(traffic *record.State) []record.ID {
-	about := s.afterMoves(s.shelf.One(traffic.Ref(connection.FieldAbout)))
+func (s *mailRouter) audienceOfMailRecord(mailRecord *record.State) []record.ID {
+	about := s.afterMoves(s.records.One(mailRecord.Ref(connection.FieldAbout)))
 	if about == nil {
 		return nil
 	}
-	entry, tells := entryOf(traffic.ID), traffic.Text(connection.FieldTells)
+	entry, notice := entryID(mailRecord.ID), mailRecord.Text(connection.FieldTells)
 	for _, reply := range about.Fields[trait.FieldReplies].Items {
-		if reply.ID == entry || strings.HasSuffix(tells, reply.ID.String()) {
+		if reply.ID == entry || strings.HasSuffix(notice, reply.ID.String()) {
 			if audience := ticket.AudienceOf(about.ID, reply); len(audience) > 0 && !slices.Contains(audience, about.ID) {
 				return audience
 			}
@@ -63,7 +63,7 @@ func (s *mailRouter) afterMoves(state *record.State) *record.State {
 	if state == nil || sitemove.MovedTo(state) == "" {
 		return state
 	}
-	_, landed, err := sitemove.Landing(s.shelf.Reader(), state)
+	_, landed, err := sitemove.Landing(s.records.Reader(), state)
 	s.err = cmp.Or(s.err, err)
 	return cmp.Or(landed, state)
 }

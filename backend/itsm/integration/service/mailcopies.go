@@ -19,26 +19,26 @@ import (
 // A mail to several mailboxes is received once for each queue, which is the team and the site that a mailbox names. The id of the first
 // copy's record follows from the Message-ID alone, and those of further copies also from their mailbox.
 
-func furtherCopy(messageID string, mailbox record.ID) record.ID {
+func furtherCopyID(messageID string, mailbox record.ID) record.ID {
 	return uuid.NewSHA1(connection.MailCalled(messageID), mailbox[:])
 }
 
 // ReceivedMail returns the record of the mail if the mailbox's queue has it already, and nil otherwise.
 func ReceivedMail(d *desk.Desk, a *Arrival) (*record.State, error) {
-	s := &mailRouter{Arrival: a, desk: d, shelf: d.Shelf()}
+	s := &mailRouter{Arrival: a, desk: d, records: d.Shelf()}
 	copies := slices.DeleteFunc(s.copiesOf(a.ID), func(one *record.State) bool { return !s.cameByThisQueue(one) })
-	return cmp.Or(copies...), s.shelf.Err()
+	return cmp.Or(copies...), s.records.Err()
 }
 
 // copiesOf returns the records of the received mail with a Message-ID.
 func (s *mailRouter) copiesOf(messageID string) []*record.State {
-	first := s.shelf.One(connection.MailCalled(messageID))
+	first := s.records.One(connection.MailCalled(messageID))
 	if first == nil {
 		return nil
 	}
 	copies := []*record.State{first}
-	for _, mailbox := range s.shelf.All(connection.KindMailbox, nil) {
-		if further := s.shelf.One(furtherCopy(messageID, mailbox.ID)); further != nil {
+	for _, mailbox := range s.records.All(connection.KindMailbox, nil) {
+		if further := s.records.One(furtherCopyID(messageID, mailbox.ID)); further != nil {
 			copies = append(copies, further)
 		}
 	}
@@ -46,29 +46,29 @@ func (s *mailRouter) copiesOf(messageID string) []*record.State {
 }
 
 // cameByThisQueue reports whether a received mail or a delivery went through this mailbox, or one with the same address or queue.
-func (s *mailRouter) cameByThisQueue(traffic *record.State) bool {
-	other := s.shelf.One(traffic.Ref(connection.FieldConnection))
+func (s *mailRouter) cameByThisQueue(mailRecord *record.State) bool {
+	other := s.records.One(mailRecord.Ref(connection.FieldConnection))
 	return other == nil || strings.EqualFold(other.Text(identity.FieldEmail), s.Mailbox.Text(identity.FieldEmail)) ||
 		other.Ref(trait.FieldTeam) == s.Mailbox.Ref(trait.FieldTeam) && other.Ref(connection.FieldSite) == s.Mailbox.Ref(connection.FieldSite)
 }
 
 // handledByOtherMailbox reports whether the thread is another team's, whose own mailbox the mail is also addressed to.
 func (s *mailRouter) handledByOtherMailbox(t thread) bool {
-	traffic, team := cmp.Or(t.answered, t.earlier), s.Mailbox.Ref(trait.FieldTeam)
-	if traffic == nil || s.Automatic || s.cameByThisQueue(traffic) || team != (record.ID{}) && t.about.Ref(trait.FieldTeam) == team {
+	mailRecord, team := cmp.Or(t.answered, t.earlier), s.Mailbox.Ref(trait.FieldTeam)
+	if mailRecord == nil || s.Automatic || s.cameByThisQueue(mailRecord) || team != (record.ID{}) && t.about.Ref(trait.FieldTeam) == team {
 		return false
 	}
 	addressed := func(mailbox *record.State) bool {
 		return slices.ContainsFunc(s.Others, func(one mail.Address) bool { return strings.EqualFold(one.Email, mailbox.Text(identity.FieldEmail)) })
 	}
-	other := s.shelf.One(traffic.Ref(connection.FieldConnection))
+	other := s.records.One(mailRecord.Ref(connection.FieldConnection))
 	return !other.Archived && connection.Runs(other) && addressed(other) && addressed(s.Mailbox)
 }
 
 // ticketsOfCopies returns the records on which other mailboxes have put this mail.
 func (s *mailRouter) ticketsOfCopies() (tickets []*record.State) {
 	for _, one := range s.copiesOf(s.ID) {
-		if about := ticketservice.CurrentTicket(s.shelf, s.shelf.One(one.Ref(connection.FieldAbout))); about != nil {
+		if about := ticketservice.CurrentTicket(s.records, s.records.One(one.Ref(connection.FieldAbout))); about != nil {
 			tickets = append(tickets, about)
 		}
 	}

@@ -15,10 +15,10 @@ import (
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
-// remarkOf returns the id of the note that holds what an agent wrote around the mail that they forwarded.
-func remarkOf(received record.ID) record.ID { return uuid.NewSHA1(received, []byte("remark")) }
+// forwardNoteID returns the id of the note that holds what an agent wrote around the mail that they forwarded.
+func forwardNoteID(received record.ID) record.ID { return uuid.NewSHA1(received, []byte("remark")) }
 
-// agentsForward returns what an agent forwards, also through the hands of other agents; nil for other mail.
+// agentsForward returns the original mail that an agent forwards, even through several agents. It returns nil for other mail.
 func (s *mailRouter) agentsForward() *mail.Forward {
 	const forwardsMax = 5
 	if !s.isAgent(s.From) {
@@ -34,8 +34,8 @@ func (s *mailRouter) agentsForward() *mail.Forward {
 // forwardMessages returns the description and the internal note that a forward becomes.
 // The note takes every file that is not known to come from the author of the original, including an attached original itself.
 func (s *mailRouter) forwardMessages(forward *mail.Forward, from record.ID) (description, note *ticketservice.Message) {
-	description = &ticketservice.Message{ID: entryOf(s.id), Action: desk.ActionMail, From: from, Text: forward.Original}
-	note = &ticketservice.Message{ID: remarkOf(s.id), Action: desk.ActionMail, From: from, Note: true, Text: forward.Remark, Quoted: forward.Header}
+	description = &ticketservice.Message{ID: entryID(s.id), Action: desk.ActionMail, From: from, Text: forward.Original}
+	note = &ticketservice.Message{ID: forwardNoteID(s.id), Action: desk.ActionMail, From: from, Note: true, Text: forward.Remark, Quoted: forward.Header}
 	note.Text = cmp.Or(note.Text, desk.InLanguage(s.Mailbox, "Forwarded without a comment.", "Ohne Kommentar weitergeleitet."))
 	for i, file := range s.Files {
 		same := func(one mail.File) bool { return one.Place == file.Place && bytes.Equal(one.Content, file.Content) }

@@ -21,16 +21,18 @@ func (s *mailRouter) sentByAgent() bool {
 	return s.isAgent(s.From) || s.Relayed && s.isAgent(s.OnBehalfOf)
 }
 
-func (s *mailRouter) isOwn(who mail.Address) bool { return slices.Contains(s.Own, who.Email) }
+func (s *mailRouter) isMailboxAddress(who mail.Address) bool {
+	return slices.Contains(s.Own, who.Email)
+}
 
-// looped reports whether one of the mailboxes sent the mail. A web form that sends from a mailbox's address names its user in Reply-To.
-func (s *mailRouter) looped() bool {
-	return s.isOwn(s.requester()) || s.Relayed && s.isOwn(s.OnBehalfOf)
+// isLoop reports whether one of the mailboxes sent the mail. A web form that sends from a mailbox's address names its user in Reply-To.
+func (s *mailRouter) isLoop() bool {
+	return s.isMailboxAddress(s.requester()) || s.Relayed && s.isMailboxAddress(s.OnBehalfOf)
 }
 
 // requester returns for whom the mail would open a ticket.
 func (s *mailRouter) requester() mail.Address {
-	if s.isOwn(s.OnBehalfOf) {
+	if s.isMailboxAddress(s.OnBehalfOf) {
 		return s.From
 	}
 	return cmp.Or(s.OnBehalfOf, s.From)
@@ -60,6 +62,6 @@ func (s *mailRouter) author(t thread) mail.Address {
 // otherRecipients returns the people in To and Cc, without the sender and the mailboxes.
 func (s *mailRouter) otherRecipients() []mail.Address {
 	return slices.DeleteFunc(slices.Clone(s.Others), func(one mail.Address) bool {
-		return one.Email == s.From.Email || one.Email == s.sender().Email || s.isOwn(one)
+		return one.Email == s.From.Email || one.Email == s.sender().Email || s.isMailboxAddress(one)
 	})
 }

@@ -15,15 +15,16 @@ import (
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
-// thread is where a mail belongs.
+// thread is the conversation that a mail belongs to. Each record may be nil.
 type thread struct {
-	about    *record.State // the record that it continues; nil: none
-	answered *record.State // the delivery that it answers directly; nil: none
-	earlier  *record.State // the received mail that it answers directly; nil: none
+	about    *record.State // the record that it continues
+	answered *record.State // the delivery that it answers directly
+	earlier  *record.State // the received mail that it answers directly
 	related  *record.State // a ticket that it refers to without belonging to it
 	audience []record.ID   // the tickets whose conversation it continues, before merges are followed
 }
 
+// occasion returns the type of the notification that the mail answers, or "".
 func (t thread) occasion() string {
 	if t.answered == nil {
 		return ""
@@ -35,7 +36,7 @@ func (t thread) occasion() string {
 func (s *mailRouter) findThread() thread {
 	var nearest thread
 	for _, reference := range s.References {
-		found := s.referenced(reference)
+		found := s.threadByMessageID(reference)
 		if found.about == nil || found.about.Space == record.Organisation || !s.desk.Kinds().Has(found.about.Kind, trait.Discussed) {
 			continue
 		}
@@ -58,11 +59,12 @@ func (s *mailRouter) findThread() thread {
 }
 
 func (s *mailRouter) mayWriteOn(state *record.State, person record.ID) bool {
-	return s.desk.IsAgent(person) || slices.ContainsFunc(ticketservice.WithMerged(s.shelf, state), func(one *record.State) bool { return ticketservice.TakesPart(one, person) })
+	return s.desk.IsAgent(person) || slices.ContainsFunc(ticketservice.WithMerged(s.records, state), func(one *record.State) bool { return ticketservice.TakesPart(one, person) })
 }
 
-func (s *mailRouter) referenced(messageID string) (found thread) {
-	if found.answered = s.shelf.One(mail.DeliveryIn(messageID)); found.answered == nil {
+// threadByMessageID returns the thread of the delivery or received mail with a Message-ID.
+func (s *mailRouter) threadByMessageID(messageID string) (found thread) {
+	if found.answered = s.records.One(mail.DeliveryIn(messageID)); found.answered == nil {
 		copies := slices.DeleteFunc(s.copiesOf(messageID), func(one *record.State) bool { return one.Ref(connection.FieldAbout) == record.ID{} })
 		if len(copies) > 0 {
 			found.earlier = copies[max(slices.IndexFunc(copies, s.cameByThisQueue), 0)]
@@ -70,11 +72,11 @@ func (s *mailRouter) referenced(messageID string) (found thread) {
 	}
 	if known := cmp.Or(found.answered, found.earlier); known != nil {
 		// After a merge is undone, the conversation with its requester returns to their own ticket.
-		found.audience = s.audienceOfTraffic(known)
-		found.about = ticketservice.CurrentTicket(s.shelf, s.shelf.One(cmp.Or(found.audience...)))
+		found.audience = s.audienceOfMailRecord(known)
+		found.about = ticketservice.CurrentTicket(s.records, s.records.One(cmp.Or(found.audience...)))
 	} else if slices.ContainsFunc(s.Own, func(own string) bool { return mail.Domain(own) == mail.Domain(messageID) }) {
 		found = s.threadByNumber(messageID)
-		if found.about != nil && s.Automatic && s.closed(found.about) { // the number may be that of another tool
+		if found.about != nil && s.Automatic && s.isClosed(found.about) { // the number may be that of another tool
 			found.about = nil
 		}
 	}
@@ -88,7 +90,7 @@ func (s *mailRouter) threadByNumber(text string) thread {
 	}
 	for _, prefix := range []string{"", "INC-", "REQ-"} {
 		if found := s.Numbered(prefix + number); found != nil && ticket.Is(found.Kind) {
-			return thread{about: ticketservice.CurrentTicket(s.shelf, found), audience: []record.ID{s.afterMoves(found).ID}}
+			return thread{about: ticketservice.CurrentTicket(s.records, found), audience: []record.ID{s.afterMoves(found).ID}}
 		}
 	}
 	return thread{}
@@ -102,13 +104,13 @@ func (s *mailRouter) inInternalThread(t thread) bool {
 	if t.earlier == nil {
 		return false
 	}
-	return slices.ContainsFunc(s.shelf.One(t.earlier.Ref(connection.FieldAbout)).Fields[trait.FieldNotes].Items, func(note record.Item) bool {
-		byPerson := note.ID == entryOf(t.earlier.ID) && note.Author != record.ID{} // an absence note has no author
-		return byPerson || note.ID == remarkOf(t.earlier.ID) && !s.isRequester(t.about, s.sender())
+	return slices.ContainsFunc(s.records.One(t.earlier.Ref(connection.FieldAbout)).Fields[trait.FieldNotes].Items, func(note record.Item) bool {
+		byPerson := note.ID == entryID(t.earlier.ID) && note.Author != record.ID{} // an absence note has no author
+		return byPerson || note.ID == forwardNoteID(t.earlier.ID) && !s.isRequester(t.about, s.sender())
 	})
 }
 
-// isInternal reports whether a mail on an existing record is an internal note. Proven says that an agent answers a mail sent to them.
+// isInternal reports whether a mail on an existing record is an internal note. proven is true if an agent answers a mail sent to them.
 func (s *mailRouter) isInternal(t thread, proven bool) bool {
 	switch {
 	case s.inInternalThread(t):
@@ -135,8 +137,8 @@ func (s *mailRouter) quotesNote(about *record.State) bool {
 	}
 	text := letters(s.Text)
 	return slices.ContainsFunc(about.Fields[trait.FieldNotes].Items, func(note record.Item) bool {
-		said, _ := trait.Said(note.Value)
-		start := letters(said)
+		body, _ := trait.Said(note.Value)
+		start := letters(body)
 		start = start[:min(len(start), lettersCompared)]
 		return len(start) >= lettersMin && strings.Contains(text, start) && !strings.Contains(public.String(), start)
 	})
@@ -149,5 +151,5 @@ func letters(text string) string {
 
 func (s *mailRouter) isRequester(state *record.State, who mail.Address) bool {
 	person := s.Book.At(who.Email)
-	return person != nil && ticketservice.IsRequester(s.shelf, state, person.ID)
+	return person != nil && ticketservice.IsRequester(s.records, state, person.ID)
 }

@@ -15,12 +15,12 @@ import (
 // fault.Forbidden if the token is unknown or has expired, or if the person is inactive.
 func AuthorizeToken(d *desk.Desk, token string, now time.Time) (actsAs record.ID, writes bool, err error) {
 	const op = "program.ScriptOf"
-	shelf := d.AgreedShelf()
-	state := shelf.One(connection.TokenRecord(token))
+	records := d.AgreedShelf()
+	state := records.One(connection.TokenRecord(token))
 	if !alert.Admits(connection.KindToken, state, token, now) {
 		return actsAs, false, fault.New(fault.Forbidden, op, "This token is not known, or has run out. Make one under Connections, and send it as a bearer token.")
 	}
-	person := shelf.One(state.Ref(connection.FieldActsAs))
+	person := records.One(state.Ref(connection.FieldActsAs))
 	if person == nil || !identity.Works(person) {
 		return actsAs, false, fault.New(fault.Forbidden, op, "The person as whom this token acts is inactive. Choose another on its page.")
 	}

@@ -13,71 +13,76 @@ import (
 	"holdfast/backend/itsm/monitoring/alert"
 )
 
-// ActionAlert is the action of the system's edits that write down what monitoring reports.
+// ActionAlert is the action of the system edits that record what monitoring tools report.
 const ActionAlert = "alert"
 
-// AlertEdits gives the system's edits for the signals of one call, of a source or a check at a site. Each makes, counts or clears one alert, and needs no leader.
-// Making and counting are two edits, because of two nodes that are told the same only one makes it.
+// AlertEdits returns the system edits for the signals of one call from an alert source or a check at a site. Each creates, counts or
+// clears one alert, and needs no leader. Creating and counting are separate edits, because if two nodes receive the same signal, only
+// one creation takes effect.
 func AlertEdits(d *desk.Desk, origin record.ID, site string, signals []alert.Signal, now time.Time) ([]record.Draft, error) {
-	h := &signalRecorder{desk: d, shelf: d.Shelf(), origin: origin, site: site, sites: d.SiteCodes(d.Views(), nil), now: now, made: map[record.ID]*record.State{}}
+	h := &signalRecorder{desk: d, records: d.Shelf(), origin: origin, site: site, sites: d.SiteCodes(d.Views(), nil), now: now, created: map[record.ID]*record.State{}}
 	for i := range signals {
-		if err := h.hear(&signals[i]); err != nil {
+		if err := h.add(&signals[i]); err != nil {
 			return nil, err
 		}
 	}
-	return h.drafts, h.shelf.Err()
+	return h.drafts, h.records.Err()
 }
 
+// signalRecorder collects the edits for the signals of one call.
 type signalRecorder struct {
-	desk   *desk.Desk
-	shelf  *desk.Shelf
-	origin record.ID
-	site   string
-	sites  []string
-	now    time.Time
-	made   map[record.ID]*record.State // by this call; they have an id and a space only
-	drafts []record.Draft
+	desk    *desk.Desk
+	records *desk.Shelf
+	origin  record.ID
+	site    string
+	sites   []string
+	now     time.Time
+	created map[record.ID]*record.State // by this call; they have only an id and a space
+	drafts  []record.Draft
 }
 
-func (h *signalRecorder) hear(s *alert.Signal) error {
+// add finds or creates the alert that a signal is about, and counts or clears it.
+func (h *signalRecorder) add(s *alert.Signal) error {
 	start, end := s.Times(h.now)
 	series := []string{s.SeriesAt(h.origin).String()}
-	firing := h.shelf.All(alert.Kind, map[string][]string{alert.FieldSeries: series, trait.FieldStatus: {alert.Firing}})
+	firing := h.records.All(alert.Kind, map[string][]string{alert.FieldSeries: series, trait.FieldStatus: {alert.Firing}})
 	id := s.RecordAt(h.origin, h.now)
-	meant := cmp.Or(h.made[id], h.shelf.One(id))
+	target := cmp.Or(h.created[id], h.records.One(id))
 	switch {
 	case s.Occurrence != "":
-		h.clearAll(slices.DeleteFunc(firing, func(one *record.State) bool { return one.ID == id }), start) // their end was lost
+		// the end of earlier occurrences was lost
+		h.clearAll(slices.DeleteFunc(firing, func(one *record.State) bool { return one.ID == id }), start)
 	case s.Clear:
 		h.clearAll(firing, end)
 		if s.End.IsZero() || len(h.desk.Having(alert.Kind, map[string][]string{alert.FieldSeries: series})) > 0 {
-			return nil // a script may say every minute that all is well
+			return nil // a script may report every minute that all is well
 		}
-	case meant == nil:
-		meant = cmp.Or(cmp.Or(firing...), h.overtaking(series, s.Start))
+	case target == nil:
+		target = cmp.Or(cmp.Or(firing...), h.alertEndedAfter(series, s.Start))
 	}
-	if meant == nil {
-		if err := h.begin(id, s); err != nil {
+	if target == nil {
+		if err := h.createAlert(id, s); err != nil {
 			return err
 		}
-		meant = h.made[id]
+		target = h.created[id]
 	}
 	switch {
-	case meant.Archived:
+	case target.Archived:
 	case !s.Clear:
-		h.write(meant, record.Mutation{Op: record.OpCount, Record: meant.ID, Field: alert.FieldCount, Delta: 1})
-	case h.made[id] != nil || alert.Fires(meant):
-		h.write(meant, clearing(meant, end))
+		h.write(target, record.Mutation{Op: record.OpCount, Record: target.ID, Field: alert.FieldCount, Delta: 1})
+	case h.created[id] != nil || alert.Fires(target):
+		h.write(target, clearMutation(target, end))
 	}
 	return nil
 }
 
-// overtaking gives the alert of a series that ended after an instant: a signal from before that comes late, and begins nothing.
-func (h *signalRecorder) overtaking(series []string, at time.Time) *record.State {
+// alertEndedAfter returns an alert of a series that ended after an instant, or nil. A signal from before that end is late and creates
+// no alert.
+func (h *signalRecorder) alertEndedAfter(series []string, at time.Time) *record.State {
 	if at.IsZero() {
 		return nil
 	}
-	for _, one := range h.shelf.All(alert.Kind, map[string][]string{alert.FieldSeries: series}) {
+	for _, one := range h.records.All(alert.Kind, map[string][]string{alert.FieldSeries: series}) {
 		if one.Time(trait.FieldEnd).After(at) {
 			return one
 		}
@@ -85,10 +90,11 @@ func (h *signalRecorder) overtaking(series []string, at time.Time) *record.State
 	return nil
 }
 
+// clearAll clears the firing alerts that started no later than at.
 func (h *signalRecorder) clearAll(firing []*record.State, at time.Time) {
 	for _, one := range firing {
 		if !one.Time(trait.FieldStart).Truncate(time.Second).After(at) {
-			h.write(one, clearing(one, at))
+			h.write(one, clearMutation(one, at))
 		}
 	}
 }
@@ -97,7 +103,7 @@ func (h *signalRecorder) write(to *record.State, m record.Mutation) {
 	h.drafts = append(h.drafts, record.Draft{Space: to.Space, Action: ActionAlert, Mutations: []record.Mutation{m}})
 }
 
-func clearing(one *record.State, at time.Time) record.Mutation {
+func clearMutation(one *record.State, at time.Time) record.Mutation {
 	m := record.Mutation{
 		Op: record.OpTransition, Record: one.ID, Field: trait.FieldStatus, From: alert.Firing, Value: record.Text(alert.Cleared),
 		With: []record.Pair{{Field: trait.FieldEnd, Value: record.Instant(clock.At(at))}},
@@ -106,7 +112,7 @@ func clearing(one *record.State, at time.Time) record.Mutation {
 	return m
 }
 
-func (h *signalRecorder) begin(id record.ID, s *alert.Signal) error {
+func (h *signalRecorder) createAlert(id record.ID, s *alert.Signal) error {
 	site := strings.ToUpper(s.Labels["site"])
 	if !slices.Contains(h.sites, site) {
 		site = h.site
@@ -119,15 +125,15 @@ func (h *signalRecorder) begin(id record.ID, s *alert.Signal) error {
 		alert.FieldSeverity: record.Text(cmp.Or(s.Severity, alert.Warning)), alert.FieldHandling: record.Text(alert.Unseen),
 		alert.FieldService: record.Ref(s.Service), alert.FieldAsset: record.Ref(s.Asset), trait.FieldTeam: record.Ref(s.Team),
 	}})
-	h.made[id] = &record.State{ID: id, Space: draft.Space}
+	h.created[id] = &record.State{ID: id, Space: draft.Space}
 	if s.Clear { // the leader must never see it firing
-		draft.Mutations = append(draft.Mutations, clearing(h.made[id], end))
+		draft.Mutations = append(draft.Mutations, clearMutation(h.created[id], end))
 	}
 	h.drafts = append(h.drafts, draft)
 	return err
 }
 
-// isAlertEditObsolete reports whether another node has made or cleared an alert already.
+// isAlertEditObsolete reports whether another node has already created or cleared an alert.
 func isAlertEditObsolete(state *record.State, e *record.Edit) bool {
 	op := e.Mutations[0].Op
 	return state != nil && (op == record.OpCreate || state.Space != e.Space || op == record.OpTransition && !alert.Fires(state))

@@ -12,59 +12,59 @@ import (
 	"holdfast/backend/itsm/monitoring/alert"
 )
 
-// ActionCorrelate is the action of the leader's edits that make incidents of alerts, and tell them of their end.
+// ActionCorrelate is the action of the leader's edits that turn alerts into incidents, and update those when the alerts clear.
 const ActionCorrelate = "correlate"
 
 const (
-	// correlatedAtOnce keeps each edit small, so that people's own are decided in between.
-	correlatedAtOnce = 500
-	// forgottenAfter is when an alert that nobody works on and that its tool does not repeat counts as over.
-	forgottenAfter = 24 * time.Hour
+	// maxAlertsPerPass keeps each edit small, so that people's edits are decided in between.
+	maxAlertsPerPass = 500
+	// staleAlertAge is the time after which an alert is cleared if nobody works on it and its tool does not repeat it.
+	staleAlertAge = 24 * time.Hour
 )
 
-// Correlation is one look of the leader at the alerts. What it proposes has to be decided before the next one.
+// Correlation holds the parameters of one correlation pass. Its edits must be decided before the next pass.
 type Correlation struct {
 	Now time.Time
-	// Silence gives the change whose window covers an asset or a service now; zero: none does.
+	// Silence returns the change whose window currently covers an asset or a service, or zero.
 	Silence func(record.ID) record.ID
-	// Sweep also looks at alerts that nothing happened to: a window may have ended, or an incident been closed.
+	// Sweep also checks unchanged alerts, because a change window may have ended or an incident may have been closed.
 	Sweep bool
 }
 
 type correlationPass struct {
 	Correlation
-	desk   *desk.Desk
-	shelf  *desk.Shelf // of what is committed
-	drafts []record.Draft
-	sites  map[record.Space]*siteIncidents
-	open   []string
+	desk    *desk.Desk
+	records *desk.Shelf // committed records
+	drafts  []record.Draft
+	sites   map[record.Space]*siteIncidents
+	open    []string
 }
 
-// Correlate gives the system's next edits about alerts; none: all is done.
-func Correlate(d *desk.Desk, look Correlation) ([]record.Draft, error) {
-	c := &correlationPass{Correlation: look, desk: d, shelf: d.AgreedShelf(), sites: map[record.Space]*siteIncidents{}}
-	steps := []func() error{c.report, c.settle}
-	if look.Sweep {
+// Correlate returns the next system edits about alerts, or none if there is nothing left to do.
+func Correlate(d *desk.Desk, params Correlation) ([]record.Draft, error) {
+	c := &correlationPass{Correlation: params, desk: d, records: d.AgreedShelf(), sites: map[record.Space]*siteIncidents{}}
+	steps := []func() error{c.assignNewAlerts, c.settleClearedAlerts}
+	if params.Sweep {
 		steps = slices.Insert(steps, 0, c.sweep)
 	}
 	for _, step := range steps {
-		if err := cmp.Or(step(), c.shelf.Err()); err != nil || len(c.drafts) > 0 {
+		if err := cmp.Or(step(), c.records.Err()); err != nil || len(c.drafts) > 0 {
 			return c.drafts, err
 		}
 	}
 	return nil, nil
 }
 
-// some gives alerts with a handling and a status, the gravest first, and no more than are done at once.
-func (c *correlationPass) some(handling, status string) (found []*record.State) {
+// nextAlerts returns at most maxAlertsPerPass alerts with a handling and a status, the most severe first.
+func (c *correlationPass) nextAlerts(handling, status string) (found []*record.State) {
 	for _, severity := range alert.Severities() {
 		for _, id := range c.desk.Having(alert.Kind, map[string][]string{
 			alert.FieldHandling: {handling}, trait.FieldStatus: {status}, alert.FieldSeverity: {severity.Key},
 		}) {
-			if len(found) == correlatedAtOnce {
+			if len(found) == maxAlertsPerPass {
 				return found
 			}
-			if one := c.shelf.One(id); one != nil && one.Shown(alert.FieldHandling).AsText() == handling && one.Shown(trait.FieldStatus).AsText() == status {
+			if one := c.records.One(id); one != nil && one.Shown(alert.FieldHandling).AsText() == handling && one.Shown(trait.FieldStatus).AsText() == status {
 				found = append(found, one)
 			}
 		}
@@ -80,23 +80,25 @@ func setHandling(one *record.State, handling string) record.Mutation {
 	return one.Setting(alert.FieldHandling, record.Text(handling))
 }
 
-func (c *correlationPass) silenceOf(one *record.State) record.ID {
+// silencingChange returns the change whose window covers an alert's asset or service, or zero.
+func (c *correlationPass) silencingChange(one *record.State) record.ID {
 	meaning := alert.MeaningOf(one)
 	return cmp.Or(c.Silence(meaning.Asset), c.Silence(meaning.Service))
 }
 
-// report brings new alerts to the incident of their group. One that is over by now, or only informs, begins none.
-func (c *correlationPass) report() error {
+// assignNewAlerts adds new alerts to the incident of their group. An alert that has already cleared, or is only informational, creates
+// none.
+func (c *correlationPass) assignNewAlerts() error {
 	groups := map[string]*alertGroup{}
 	var all []*alertGroup
-	for _, one := range slices.Concat(c.some(alert.Unseen, alert.Firing), c.some(alert.Unseen, alert.Cleared)) {
-		if change := c.silenceOf(one); change != (record.ID{}) {
+	for _, one := range slices.Concat(c.nextAlerts(alert.Unseen, alert.Firing), c.nextAlerts(alert.Unseen, alert.Cleared)) {
+		if change := c.silencingChange(one); change != (record.ID{}) {
 			c.propose(one.Space, setHandling(one, alert.Silenced), one.Setting(alert.FieldSilencedBy, record.Ref(change)))
 			continue
 		}
 		group, informs := one.Shown(alert.FieldGroup).AsText(), one.Shown(alert.FieldSeverity).AsText() == alert.Info
 		if groups[group] == nil {
-			groups[group] = c.gatheringFor(one, alert.Fires(one) && !informs)
+			groups[group] = c.groupFor(one, alert.Fires(one) && !informs)
 		}
 		g := groups[group]
 		if g == nil || informs {
@@ -108,20 +110,20 @@ func (c *correlationPass) report() error {
 		}
 	}
 	for _, g := range all {
-		if err := c.gather(g); err != nil {
+		if err := c.proposeGroup(g); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// settle takes note of alerts that have cleared, and with the last one tells their incident.
-func (c *correlationPass) settle() error {
+// settleClearedAlerts marks cleared alerts as settled, and updates their incident when the last one has cleared.
+func (c *correlationPass) settleClearedAlerts() error {
 	byIncident := map[*record.State][]*record.State{}
 	var incidents []*record.State
-	for _, one := range c.some(alert.Reported, alert.Cleared) {
-		incident := c.standingFor(c.shelf.One(one.Shown(alert.FieldIncident).AsRef()))
-		if !c.goesOn(incident) || incident.Space != one.Space {
+	for _, one := range c.nextAlerts(alert.Reported, alert.Cleared) {
+		incident := c.followMerges(c.records.One(one.Shown(alert.FieldIncident).AsRef()))
+		if !c.isUnresolved(incident) || incident.Space != one.Space {
 			c.propose(one.Space, setHandling(one, alert.Settled))
 			continue
 		}
@@ -142,44 +144,46 @@ func (c *correlationPass) settle() error {
 	return nil
 }
 
-// standingFor gives the incident that one was merged into, also by way of others, or else itself.
-func (c *correlationPass) standingFor(incident *record.State) *record.State {
+// followMerges returns the incident that one was merged into, directly or through others, or else the incident itself.
+func (c *correlationPass) followMerges(incident *record.State) *record.State {
 	for met := map[record.ID]bool{}; incident != nil && !met[incident.ID]; {
 		met[incident.ID] = true
-		incident = cmp.Or(c.shelf.One(c.desk.MergedInto(incident)), incident)
+		incident = cmp.Or(c.records.One(c.desk.MergedInto(incident)), incident)
 	}
 	return incident
 }
 
-// goesOn reports whether somebody still has to do with an incident, be it in another one or at another site.
-func (c *correlationPass) goesOn(incident *record.State) bool {
-	if incident = c.standingFor(incident); incident == nil || incident.Archived {
+// isUnresolved reports whether an incident still needs work, even if it was merged or moved to another site.
+func (c *correlationPass) isUnresolved(incident *record.State) bool {
+	if incident = c.followMerges(incident); incident == nil || incident.Archived {
 		return false
 	}
 	phase := c.desk.PhaseOf(incident)
 	return phase != string(workflow.Resolved) && phase != string(workflow.Closed)
 }
 
-// sweep has alerts reported anew that outlast their window, or that their tool repeats after their incident has ended.
+// sweep reports alerts again that outlast their change window, or that their tool repeats after their incident has ended. It clears
+// stale ones.
 func (c *correlationPass) sweep() error {
-	for _, one := range c.shelf.All(alert.Kind, map[string][]string{trait.FieldStatus: {alert.Firing}}) {
-		incident, heard := c.standingFor(c.shelf.One(one.Shown(alert.FieldIncident).AsRef())), one.Changed.At
+	for _, one := range c.records.All(alert.Kind, map[string][]string{trait.FieldStatus: {alert.Firing}}) {
+		incident, lastSignal := c.followMerges(c.records.One(one.Shown(alert.FieldIncident).AsRef())), one.Changed.At
 		switch handling := one.Shown(alert.FieldHandling).AsText(); {
-		case !alert.Fires(one), handling == alert.Unseen, c.goesOn(incident):
+		case !alert.Fires(one), handling == alert.Unseen, c.isUnresolved(incident):
 		case handling == alert.Silenced:
-			if c.silenceOf(one) == (record.ID{}) {
+			if c.silencingChange(one) == (record.ID{}) {
 				c.propose(one.Space, setHandling(one, alert.Unseen), one.Setting(alert.FieldSilencedBy, nil))
 			}
-		case handling == alert.Reported && incident != nil && heard > incident.Changed.At:
+		case handling == alert.Reported && incident != nil && lastSignal > incident.Changed.At:
 			c.propose(one.Space, setHandling(one, alert.Unseen))
-		case c.Now.Sub(heard.Time()) >= forgottenAfter:
-			c.propose(one.Space, setHandling(one, alert.Settled), clearing(one, max(heard, cmp.Or(incident, one).Changed.At).Time()))
+		case c.Now.Sub(lastSignal.Time()) >= staleAlertAge:
+			c.propose(one.Space, setHandling(one, alert.Settled), clearMutation(one, max(lastSignal, cmp.Or(incident, one).Changed.At).Time()))
 		}
 	}
 	return nil
 }
 
-// isCorrelationObsolete reports whether anything that an edit builds on has moved on: another leader was quicker, or a person took the incident up.
+// isCorrelationObsolete reports whether a value that an edit replaces has changed: another leader was faster, or a person has started
+// on the incident.
 func isCorrelationObsolete(r record.Reader, e *record.Edit) (bool, error) {
 	for i := range e.Mutations {
 		m := &e.Mutations[i]
@@ -188,12 +192,12 @@ func isCorrelationObsolete(r record.Reader, e *record.Edit) (bool, error) {
 			return false, err
 		}
 		if state == nil {
-			continue // the edit makes it
+			continue // the edit creates it
 		}
 		field := state.Fields[m.Field]
 		replaces := m.Op == record.OpSet || m.Op == record.OpTransition
 		unseen := replaces && slices.ContainsFunc(field.Seen(), func(id record.EditID) bool { return !slices.Contains(m.Seen, id) })
-		if unseen || m.Op == record.OpTransition && state.Kind != alert.Kind && len(touchedBy(state)) > 0 {
+		if unseen || m.Op == record.OpTransition && state.Kind != alert.Kind && len(editorsOf(state)) > 0 {
 			return true, nil
 		}
 	}

@@ -16,7 +16,7 @@ import (
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
-// Once a site has so many open incidents from the alerts of such a time, all further ones make a single one.
+// Once alerts have created stormIncidents open incidents at a site within stormTime, all further alerts go to one storm incident.
 const (
 	stormIncidents = 10
 	stormTime      = 10 * time.Minute
@@ -25,32 +25,32 @@ const (
 const (
 	alertTag       = "alert"
 	stormTag       = "alert-storm"
-	alertAssetsMax = 20 // that a new incident is linked with
+	maxAlertAssets = 20 // linked to a new incident
 )
 
-// alertGroup are the alerts that go to one incident.
+// alertGroup holds the alerts that go to one incident.
 type alertGroup struct {
-	incident *record.State // nil: it is still to be made
+	incident *record.State // nil if it has to be created
 	storm    bool
-	alerts   []*record.State // the gravest first
+	alerts   []*record.State // the most severe first
 }
 
-// siteIncidents are those that alerts made at a site lately.
+// siteIncidents counts the incidents that alerts have recently created at a site.
 type siteIncidents struct {
 	count int
 	storm *alertGroup
 }
 
-// gatheringFor gives where an alert goes; nil: its group has no incident, and it does not begin one.
-func (c *correlationPass) gatheringFor(one *record.State, begins bool) *alertGroup {
+// groupFor returns the group that an alert joins. It returns nil if the alert's group has no incident and mayCreate is false.
+func (c *correlationPass) groupFor(one *record.State, mayCreate bool) *alertGroup {
 	for _, id := range c.desk.Having(alert.Kind, map[string][]string{alert.FieldGroup: {one.Shown(alert.FieldGroup).AsText()}, alert.FieldIncident: c.openIncidents()}) {
-		if sibling := c.shelf.One(id); sibling != nil {
-			if incident := c.shelf.One(sibling.Shown(alert.FieldIncident).AsRef()); c.goesOn(incident) && incident.Space == one.Space {
+		if sibling := c.records.One(id); sibling != nil {
+			if incident := c.records.One(sibling.Shown(alert.FieldIncident).AsRef()); c.isUnresolved(incident) && incident.Space == one.Space {
 				return &alertGroup{incident: incident}
 			}
 		}
 	}
-	if !begins {
+	if !mayCreate {
 		return nil
 	}
 	site := c.siteOf(one.Space)
@@ -60,16 +60,17 @@ func (c *correlationPass) gatheringFor(one *record.State, begins bool) *alertGro
 	return &alertGroup{}
 }
 
-// openIncidents gives the ids of those that alerts made, and one that no record has: no ids would filter nothing.
+// openIncidents returns the ids of the open incidents that alerts created, and counts the recent ones by site. It includes the zero id,
+// because an empty filter would match everything.
 func (c *correlationPass) openIncidents() []string {
 	if c.open != nil {
 		return c.open
 	}
 	c.open = []string{record.ID{}.String()}
 	phases := []string{string(workflow.Open), string(workflow.Paused), desk.PhaseMerged}
-	for _, incident := range c.shelf.All(ticket.Incident, map[string][]string{trait.FieldTags: {alertTag}, query.FacetPhase: phases}) {
+	for _, incident := range c.records.All(ticket.Incident, map[string][]string{trait.FieldTags: {alertTag}, query.FacetPhase: phases}) {
 		c.open = append(c.open, incident.ID.String())
-		if c.Now.Sub(incident.Created.At.Time()) >= stormTime || !c.goesOn(incident) {
+		if c.Now.Sub(incident.Created.At.Time()) >= stormTime || !c.isUnresolved(incident) {
 			continue
 		}
 		site := c.siteOf(incident.Space)
@@ -88,15 +89,15 @@ func (c *correlationPass) siteOf(space record.Space) *siteIncidents {
 	return c.sites[space]
 }
 
-// gather proposes one edit for an incident and its new alerts.
-func (c *correlationPass) gather(g *alertGroup) error {
+// proposeGroup proposes one edit that creates or escalates an incident and attaches its new alerts.
+func (c *correlationPass) proposeGroup(g *alertGroup) error {
 	first := g.alerts[0]
 	var id record.ID
 	var mutations []record.Mutation
 	if g.incident != nil {
-		id, mutations = g.incident.ID, graver(c.desk, g.incident, first)
+		id, mutations = g.incident.ID, escalate(c.desk, g.incident, first)
 	} else {
-		draft, made, err := c.desk.DraftOf(desk.Actor{Site: first.Space.Site()}, c.incidentOf(g))
+		draft, made, err := c.desk.DraftOf(desk.Actor{Site: first.Space.Site()}, c.incidentCreation(g))
 		if err != nil {
 			return err
 		}
@@ -109,11 +110,12 @@ func (c *correlationPass) gather(g *alertGroup) error {
 	return nil
 }
 
-func (c *correlationPass) incidentOf(g *alertGroup) desk.Creation {
+// incidentCreation describes the incident for a group, based on its most severe alert.
+func (c *correlationPass) incidentCreation(g *alertGroup) desk.Creation {
 	first := g.alerts[0]
-	fields, tags := gravityOf(c.desk, first), []record.Value{record.Text(alertTag)}
+	fields, tags := impactAndUrgency(c.desk, first), []record.Value{record.Text(alertTag)}
 	fields[ticket.FieldChannel] = record.Text("monitoring")
-	if origin := c.shelf.One(first.Shown(alert.FieldOrigin).AsRef()); origin != nil {
+	if origin := c.records.One(first.Shown(alert.FieldOrigin).AsRef()); origin != nil {
 		fields[trait.FieldCallerName] = origin.Shown(trait.FieldTitle)
 	}
 	if g.storm {
@@ -127,15 +129,15 @@ func (c *correlationPass) incidentOf(g *alertGroup) desk.Creation {
 	var links []record.Value
 	for _, one := range g.alerts {
 		asset := record.Link{As: link.Affects, To: alert.MeaningOf(one).Asset}
-		if asset.To != (record.ID{}) && len(links) < alertAssetsMax && !slices.ContainsFunc(links, asset.Value().Equal) {
+		if asset.To != (record.ID{}) && len(links) < maxAlertAssets && !slices.ContainsFunc(links, asset.Value().Equal) {
 			links = append(links, asset.Value())
 		}
 	}
 	return desk.Creation{Kind: ticket.Incident, Fields: fields, Elements: map[string][]record.Value{trait.FieldTags: tags, record.FieldLinks: links}}
 }
 
-// gravityOf gives impact and urgency as far as an alert has others than the usual ones.
-func gravityOf(d *desk.Desk, one *record.State) map[string]record.Value {
+// impactAndUrgency returns the impact and urgency for an alert's severity, where they differ from the defaults.
+func impactAndUrgency(d *desk.Desk, one *record.State) map[string]record.Value {
 	fields, matrix := map[string]record.Value{}, d.Rulebook().Priorities
 	severity := one.Shown(alert.FieldSeverity).AsText()
 	if severity == alert.Critical {
@@ -147,43 +149,43 @@ func gravityOf(d *desk.Desk, one *record.State) map[string]record.Value {
 	return fields
 }
 
-// graver raises an incident to what a further alert says, but never against what a person chose.
-func graver(d *desk.Desk, incident, one *record.State) (mutations []record.Mutation) {
-	gravity := gravityOf(d, one)
+// escalate raises an incident's impact and urgency to those of a further alert, unless a person has set them.
+func escalate(d *desk.Desk, incident, one *record.State) (mutations []record.Mutation) {
+	values := impactAndUrgency(d, one)
 	for _, name := range desk.PriorityInputs {
 		chosen := slices.ContainsFunc(incident.Fields[name].Values, func(held record.Held) bool { return held.Author != record.ID{} })
-		if value := gravity[name]; alert.Fires(one) && len(value) > 0 && !chosen && !value.Equal(incident.Shown(name)) {
+		if value := values[name]; alert.Fires(one) && len(value) > 0 && !chosen && !value.Equal(incident.Shown(name)) {
 			mutations = append(mutations, incident.Setting(name, value))
 		}
 	}
 	return mutations
 }
 
-// afterClearing gives what happens to an incident when so many of its alerts, or of those merged into it, have cleared. If these were the last, it is resolved
-// where nobody has touched it, and otherwise those who have are told.
+// afterClearing returns the mutations of an incident after cleared of its alerts, including those of merged incidents, have cleared. If
+// they were the last ones, it is resolved if nobody has edited it; otherwise a note mentions those who have.
 func afterClearing(d *desk.Desk, incident *record.State, cleared int) ([]record.Mutation, error) {
-	const words = "All its alerts have cleared."
-	together, err := ticketservice.MergedFrom(d, incident)
-	together = append(together, incident)
+	const message = "All its alerts have cleared."
+	family, err := ticketservice.MergedFrom(d, incident)
+	family = append(family, incident)
 	var ids []string
-	for _, one := range together {
+	for _, one := range family {
 		ids = append(ids, one.ID.String())
 	}
 	if err != nil || len(d.Having(alert.Kind, map[string][]string{alert.FieldIncident: ids, alert.FieldHandling: {alert.Reported}})) > cleared {
 		return nil, err
 	}
-	people := touchedBy(together...)
-	if step, resolves := ticketservice.ResolveAsAnswered(d, incident, incident, ticketservice.PartsAnswer{Text: words, Resolve: "went_away"}); resolves && len(people) == 0 {
+	people := editorsOf(family...)
+	if step, resolves := ticketservice.ResolveAsAnswered(d, incident, incident, ticketservice.PartsAnswer{Text: message, Resolve: "went_away"}); resolves && len(people) == 0 {
 		step.Record, step.From = incident.ID, incident.Shown(trait.FieldStatus).AsText()
 		incident.Complete(&step)
 		return []record.Mutation{step}, nil
 	}
-	note, err := d.NewEntry(incident, trait.FieldNotes, words)
+	note, err := d.NewEntry(incident, trait.FieldNotes, message)
 	mutations := []record.Mutation{note}
 	if assignee := incident.Shown(trait.FieldAssignee).AsRef(); assignee != (record.ID{}) && !slices.Contains(people, assignee) {
 		people = append(people, assignee)
 	}
-	if d.PhaseOf(incident) == desk.PhaseMoved { // it takes notes only
+	if d.PhaseOf(incident) == desk.PhaseMoved { // a moved ticket takes only notes
 		return mutations, err
 	}
 	for _, person := range people {
@@ -192,8 +194,8 @@ func afterClearing(d *desk.Desk, incident *record.State, cleared int) ([]record.
 	return mutations, err
 }
 
-// touchedBy gives the people of whom something stands on some records.
-func touchedBy(states ...*record.State) (people []record.ID) {
+// editorsOf returns the people who last edited the records, or wrote any of their current values or entries.
+func editorsOf(states ...*record.State) (people []record.ID) {
 	for _, state := range states {
 		people = append(people, state.Changed.Author)
 		for _, field := range state.Fields {

@@ -18,22 +18,24 @@ import (
 	"holdfast/backend/itsm/integration/connection"
 )
 
-// leaverNews is for how long somebody's leaving is news. A checklist that is set up later is not for all who ever left.
-const leaverNews = 7 * 24 * time.Hour
+// maxLeaverAge is how long after a deactivation a checklist is still created. A checklist that is configured later is not for everybody
+// who ever left.
+const maxLeaverAge = 7 * 24 * time.Hour
 
-// LeaverChecklists gives the system's edits that begin a checklist for each person who has become inactive, however that came about. It names what they still hold.
+// LeaverChecklists returns the system edits that create a checklist for each person who was recently deactivated. It lists the assets,
+// devices and tokens that they still have.
 func LeaverChecklists(d *desk.Desk, checklist desk.Creation, now time.Time) (drafts []record.Draft, err error) {
-	shelf := d.AgreedShelf()
-	for _, person := range shelf.All(identity.Person, map[string][]string{identity.FieldActive: {query.No}}) {
+	records := d.AgreedShelf()
+	for _, person := range records.All(identity.Person, map[string][]string{identity.FieldActive: {query.No}}) {
 		left, c := person.Origin(identity.FieldActive), checklist
 		c.ID = uuid.NewSHA1(person.ID, []byte("left "+left.Edit.String()))
-		if identity.Works(person) || left.Edit == person.Created.Edit || now.Sub(left.At.Time()) > leaverNews || shelf.One(c.ID) != nil {
+		if identity.Works(person) || left.Edit == person.Created.Edit || now.Sub(left.At.Time()) > maxLeaverAge || records.One(c.ID) != nil {
 			continue
 		}
-		c.Action, c.Site, c.Fields = desk.ActionLeaver, shelf.SiteOf(person, c.Site), maps.Clone(c.Fields)
+		c.Action, c.Site, c.Fields = desk.ActionLeaver, records.SiteOf(person, c.Site), maps.Clone(c.Fields)
 		c.Fields[trait.FieldTitle] = record.Text(strings.TrimSpace(c.Fields[trait.FieldTitle].AsText()) + " " + person.Text(identity.FieldTitle))
 		c.Fields[trait.FieldCallerName] = person.Shown(identity.FieldTitle)
-		facts := describeLeaver(d, person) + leaverAccess(shelf, person.ID)
+		facts := describeLeaver(d, person) + leaverAccess(records, person.ID)
 		c.Fields[trait.FieldDescription] = record.Text(facts + c.Fields[trait.FieldDescription].AsText())
 		draft, _, err := d.DraftOf(desk.Actor{}, c)
 		if err != nil {
@@ -43,21 +45,22 @@ func LeaverChecklists(d *desk.Desk, checklist desk.Creation, now time.Time) (dra
 		if err != nil {
 			return nil, err
 		}
-		for _, held := range shelf.Naming(asset.Asset, asset.FieldUser, person.ID) {
+		for _, held := range records.Naming(asset.Asset, asset.FieldUser, person.ID) {
 			tasks = append(tasks, record.Mutation{Op: record.OpAdd, Record: c.ID, Field: record.FieldLinks, Value: record.Link{As: link.Affects, To: held.ID}.Value()})
 		}
 		draft.Mutations = append(draft.Mutations, tasks...)
 		drafts = append(drafts, draft)
 	}
-	return drafts, shelf.Err()
+	return drafts, records.Err()
 }
 
+// describeLeaver returns a Markdown list of a person's name, login, mail address, department and manager.
 func describeLeaver(d *desk.Desk, person *record.State) (lines string) {
 	kind, _ := d.Kinds().Kind(identity.Person)
 	for _, name := range []string{identity.FieldTitle, identity.FieldLogin, identity.FieldEmail, identity.FieldDepartment, identity.FieldSuperior} {
 		field, _ := kind.Field(name)
-		if said := cmp.Or(d.NameOf(person.Ref(name)), person.Text(name)); said != "" {
-			lines += "- " + field.Label + ": " + said + "\n"
+		if value := cmp.Or(d.NameOf(person.Ref(name)), person.Text(name)); value != "" {
+			lines += "- " + field.Label + ": " + value + "\n"
 		}
 	}
 	return lines + "\n"

@@ -10,7 +10,7 @@ import (
 func Module() desk.Module {
 	return desk.Module{
 		Kinds:   rota.Kinds(),
-		Rules:   map[string]desk.KindRules{rota.Kind: {PrepareCreation: withMemberOrder}},
+		Rules:   map[string]desk.KindRules{rota.Kind: {PrepareCreation: setMemberOrder}},
 		Effects: []desk.Effect{{Stage: desk.AfterEdit, Derive: recordSchedules}},
 	}
 }

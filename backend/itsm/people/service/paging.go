@@ -18,37 +18,39 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// RotaOf reads one with its covers.
+// RotaOf reads an on-call rota together with its covers.
 func RotaOf(s *desk.Shelf, state *record.State, now time.Time) rota.Rota {
 	return rota.Of(state, s.Naming(rota.KindCover, rota.FieldRota, state.ID), s.One, now)
 }
 
-// PagingEdits gives the system's edits that call somebody for the grave incidents that nobody has taken. What is older than its rota calls nobody.
+// PagingEdits returns the system edits that page the next person on call for unassigned high-priority incidents. Incidents that are
+// older than the rota page nobody.
 func PagingEdits(d *desk.Desk, now time.Time) (drafts []record.Draft, err error) {
-	shelf, settled := d.AgreedShelf(), map[record.ID]bool{}
-	rotas := shelf.All(rota.Kind, nil)
-	// A team's own goes before those for everybody.
+	records, handled := d.AgreedShelf(), map[record.ID]bool{}
+	rotas := records.All(rota.Kind, nil)
+	// A team's own rota takes precedence over the general ones.
 	slices.SortStableFunc(rotas, func(a, b *record.State) int { return len(b.Shown(trait.FieldTeam)) - len(a.Shown(trait.FieldTeam)) })
 	for _, state := range rotas {
-		turns := RotaOf(shelf, state, now)
-		if len(turns.Chain(now)) == 0 {
+		schedule := RotaOf(records, state, now)
+		if len(schedule.Chain(now)) == 0 {
 			continue
 		}
-		for _, incident := range shelf.All(ticket.Incident, calledFor(d, state)) {
-			if settled[incident.ID] || incident.Created.When().Time().Before(state.Created.At.Time()) {
+		for _, incident := range records.All(ticket.Incident, pagingFilter(d, state)) {
+			if handled[incident.ID] || incident.Created.When().Time().Before(state.Created.At.Time()) {
 				continue
 			}
-			settled[incident.ID] = true
-			calls, last := callsOn(incident)
-			if person := shelf.One(turns.Next(calls, last, now)); person != nil && identity.Works(person) {
-				drafts = append(drafts, callOut(incident, person, state, calls))
+			handled[incident.ID] = true
+			pages, last := pagesOn(incident)
+			if person := records.One(schedule.Next(pages, last, now)); person != nil && identity.Works(person) {
+				drafts = append(drafts, pageDraft(incident, person, state, pages))
 			}
 		}
 	}
-	return drafts, shelf.Err()
+	return drafts, records.Err()
 }
 
-func calledFor(d *desk.Desk, of *record.State) map[string][]string {
+// pagingFilter returns the list filter for the open, unassigned incidents that a rota pages for.
+func pagingFilter(d *desk.Desk, of *record.State) map[string][]string {
 	wanted := map[string][]string{query.FacetPhase: {string(workflow.Open)}, trait.FieldAssignee: {query.None}}
 	for i, level := range d.Rulebook().Priorities.Priorities() {
 		if int64(i) < max(of.Integer(rota.FieldPriority), 1) {
@@ -61,16 +63,19 @@ func calledFor(d *desk.Desk, of *record.State) map[string][]string {
 	return wanted
 }
 
-func callsOn(incident *record.State) (calls int, last time.Time) {
+// pagesOn returns how often somebody was paged for an incident, and when last.
+func pagesOn(incident *record.State) (pages int, last time.Time) {
 	for _, item := range incident.Fields[trait.FieldNotes].Items {
 		if len(item.Value.AsNamed()[trait.ItemCalled]) > 0 {
-			calls, last = calls+1, item.At.Time()
+			pages, last = pages+1, item.At.Time()
 		}
 	}
-	return calls, last
+	return pages, last
 }
 
-func callOut(incident, person, of *record.State, before int) record.Draft {
+// pageDraft returns the note that pages a person. Its id is derived from the number of earlier pages, so that two leaders page only
+// once.
+func pageDraft(incident, person, of *record.State, before int) record.Draft {
 	text := fmt.Sprintf(desk.InLanguage(person, "%s is called out (%s).", "%s wird gerufen (%s)."), person.Text(identity.FieldTitle), of.Text(trait.FieldTitle))
 	mutations := desk.SystemNote(incident.ID, uuid.NewSHA1(incident.ID, []byte("call "+strconv.Itoa(before))), text, person.ID)
 	mutations[0].Value = record.Named(map[string]record.Value{trait.ItemText: record.Text(text), trait.ItemCalled: record.Ref(person.ID)})

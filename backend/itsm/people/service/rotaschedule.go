@@ -16,7 +16,7 @@ import (
 // instant at which the leader received the edit, so one made offline changes no shift that has been worked since.
 func recordSchedules(c *desk.EffectContext) (entries []record.Mutation) {
 	d, r, e, touched, received := c.Desk, c.Reader, c.Edit, c.Touched, c.Received
-	ids := rotasConcerned(d, r, touched)
+	ids := affectedRotas(d, r, touched)
 	if len(ids) == 0 {
 		return nil
 	}
@@ -44,8 +44,8 @@ func recordSchedules(c *desk.EffectContext) (entries []record.Mutation) {
 	return entries
 }
 
-// rotasConcerned gives the rotas that an edit touches, and all of them where it deactivates or reactivates somebody.
-func rotasConcerned(d *desk.Desk, r record.Reader, touched map[record.ID]*record.State) (ids []record.ID) {
+// affectedRotas returns the rotas that an edit touches, or all of them if it deactivates or reactivates somebody.
+func affectedRotas(d *desk.Desk, r record.Reader, touched map[record.ID]*record.State) (ids []record.ID) {
 	for state := range maps.Values(touched) {
 		switch {
 		case state == nil:
@@ -61,19 +61,20 @@ func rotasConcerned(d *desk.Desk, r record.Reader, touched map[record.ID]*record
 	return slices.Compact(ids)
 }
 
-// RotaUpdates gives the system's edits that record the schedules of rotas that were made or edited under a leader of an older release.
+// RotaUpdates returns the system edits that record the schedules of rotas that were created or edited under a leader of an older
+// release.
 func RotaUpdates(d *desk.Desk, now time.Time) (drafts []record.Draft, err error) {
-	shelf := d.AgreedShelf()
-	for _, state := range shelf.All(rota.Kind, nil) {
-		if entries := rota.Of(state, nil, shelf.One, now).Schedule.Unrecorded(state); len(entries) > 0 {
+	records := d.AgreedShelf()
+	for _, state := range records.All(rota.Kind, nil) {
+		if entries := rota.Of(state, nil, records.One, now).Schedule.Unrecorded(state); len(entries) > 0 {
 			drafts = append(drafts, desk.SystemDraft(state.Space, desk.ActionSchedule, entries))
 		}
 	}
-	return drafts, shelf.Err()
+	return drafts, records.Err()
 }
 
-// withMemberOrder gives a new rota the order in which its members were entered.
-func withMemberOrder(_ *desk.Desk, c *desk.Creation) {
+// setMemberOrder stores on a new rota the order in which its members were entered.
+func setMemberOrder(_ *desk.Desk, c *desk.Creation) {
 	if len(c.Fields[rota.FieldOrder]) > 0 || len(c.Elements[identity.FieldMembers]) < 2 {
 		return
 	}

@@ -16,7 +16,7 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// OpenIncidents gives the incidents that a problem causes and that are not over.
+// OpenIncidents returns the open and paused incidents that a problem causes.
 func OpenIncidents(d *desk.Desk, of *record.State) ([]*record.State, error) {
 	links, err := d.Links(of)
 	if err != nil {
@@ -41,14 +41,15 @@ func OpenIncidents(d *desk.Desk, of *record.State) ([]*record.State, error) {
 	return incidents, nil
 }
 
-// WorkaroundRecipients is what the callers of a problem's open incidents are told meanwhile.
+// WorkaroundRecipients is a workaround with the open incidents of its problem.
 type WorkaroundRecipients struct {
 	Text string
-	To   []*record.State // the incidents whose callers have not read it yet
-	Told []*record.State // those whose callers have
+	To   []*record.State // the incidents whose requesters have not received it yet
+	Told []*record.State // those whose requesters have
 }
 
-// RecipientsOfWorkaround says whom a workaround would reach: the problem's own when text is empty. Who was told the very same is not told again.
+// RecipientsOfWorkaround returns who would receive a workaround. An empty text means the problem's own. Nobody receives the same text
+// twice.
 func RecipientsOfWorkaround(d *desk.Desk, id record.ID, text string) (*WorkaroundRecipients, error) {
 	const op = "desk.Sending"
 	state, err := d.Find(op, id)
@@ -58,16 +59,16 @@ func RecipientsOfWorkaround(d *desk.Desk, id record.ID, text string) (*Workaroun
 	if state.Kind != problem.Problem {
 		return nil, fault.New(fault.Invalid, op, "Only a problem has a workaround to send.")
 	}
-	sending := &WorkaroundRecipients{Text: cmp.Or(strings.TrimSpace(text), strings.TrimSpace(state.Shown(problem.FieldWorkaround).AsText()))}
+	recipients := &WorkaroundRecipients{Text: cmp.Or(strings.TrimSpace(text), strings.TrimSpace(state.Shown(problem.FieldWorkaround).AsText()))}
 	incidents, err := OpenIncidents(d, state)
 	for _, incident := range incidents {
-		if hasReply(incident, sending.Text) {
-			sending.Told = append(sending.Told, incident)
+		if hasReply(incident, recipients.Text) {
+			recipients.Told = append(recipients.Told, incident)
 		} else {
-			sending.To = append(sending.To, incident)
+			recipients.To = append(recipients.To, incident)
 		}
 	}
-	return sending, err
+	return recipients, err
 }
 
 func hasReply(state *record.State, text string) bool {
@@ -76,32 +77,32 @@ func hasReply(state *record.State, text string) bool {
 	})
 }
 
-// SendWorkaround tells the callers of the open incidents that a problem causes what helps meanwhile, in one step: of all of them, or only of those named. It
-// gives how many were told.
+// SendWorkaround replies with a workaround on the open incidents of a problem, in one batch, and returns how many received it. only, if
+// given, limits the incidents.
 func SendWorkaround(ctx context.Context, d *desk.Desk, actor desk.Actor, id record.ID, text string, only ...record.ID) (int, error) {
 	const op = "desk.SendWorkaround"
-	sending, err := RecipientsOfWorkaround(d, id, text)
+	recipients, err := RecipientsOfWorkaround(d, id, text)
 	if err == nil && len(only) > 0 {
 		left := func(incident *record.State) bool { return !slices.Contains(only, incident.ID) }
-		sending.To, sending.Told = slices.DeleteFunc(sending.To, left), slices.DeleteFunc(sending.Told, left)
+		recipients.To, recipients.Told = slices.DeleteFunc(recipients.To, left), slices.DeleteFunc(recipients.Told, left)
 	}
 	switch {
 	case err != nil:
 		return 0, err
-	case sending.Text == "":
+	case recipients.Text == "":
 		return 0, fault.New(workflow.FieldMissing, op, "Nobody has written down a workaround yet. Fill in the field, then send it.")
-	case len(sending.To) == 0 && len(sending.Told) > 0:
+	case len(recipients.To) == 0 && len(recipients.Told) > 0:
 		return 0, fault.New(fault.Invalid, op, "All callers were told this already. Change the workaround to tell them more.")
-	case len(sending.To) == 0:
+	case len(recipients.To) == 0:
 		return 0, fault.New(fault.Invalid, op, "No open incident is linked with this problem. Link those that it causes first.")
 	}
-	drafts := make([]record.Draft, 0, len(sending.To))
-	for _, incident := range sending.To {
-		said, err := d.NewEntry(incident, trait.FieldReplies, sending.Text)
+	drafts := make([]record.Draft, 0, len(recipients.To))
+	for _, incident := range recipients.To {
+		reply, err := d.NewEntry(incident, trait.FieldReplies, recipients.Text)
 		if err != nil {
 			return 0, err
 		}
-		draft := record.Draft{Space: incident.Space, Author: actor.Person, Action: "workaround", Mutations: []record.Mutation{said}}
+		draft := record.Draft{Space: incident.Space, Author: actor.Person, Action: "workaround", Mutations: []record.Mutation{reply}}
 		if err := d.PermitLocally(op, draft); err != nil {
 			return 0, err
 		}
@@ -111,9 +112,9 @@ func SendWorkaround(ctx context.Context, d *desk.Desk, actor desk.Actor, id reco
 	return len(drafts), err
 }
 
-// cascadeStatus gives what else an author's change of a problem does: a fix resolves the incidents that are on hold for it and tells their callers, an accepted risk is
-// noted on them, and what a duplicate causes is caused by the problem that stays. It is one batch with the change itself. An incident that the author may not
-// change, or that lacks what its life cycle asks, stays as it is.
+// cascadeStatus returns the edits of a problem's incidents that follow from its new status. A fix resolves those on hold and informs
+// their requesters, an accepted risk is noted on all, and those of a duplicate are linked to the original. An incident that the author
+// may not edit, or that lacks required fields, stays as it is.
 func cascadeStatus(d *desk.Desk, actor desk.Actor, state *record.State, mutations []record.Mutation) ([]record.Draft, error) {
 	given := desk.ValuesSetBy(mutations)[state.ID]
 	to := given[trait.FieldStatus].AsText()
@@ -124,7 +125,7 @@ func cascadeStatus(d *desk.Desk, actor desk.Actor, state *record.State, mutation
 	if err != nil || len(incidents) == 0 {
 		return nil, err
 	}
-	said := func(field string) string {
+	textOf := func(field string) string {
 		if value, ok := given[field]; ok {
 			return value.AsText()
 		}
@@ -134,11 +135,11 @@ func cascadeStatus(d *desk.Desk, actor desk.Actor, state *record.State, mutation
 	for _, incident := range incidents {
 		var follow []record.Mutation
 		switch {
-		case to == problem.Resolved && said(problem.FieldResolutionCode) == problem.FixApplied && d.PhaseOf(incident) == string(workflow.Paused):
-			follow, err = resolveByFix(d, actor, incident, state, cmp.Or(said(problem.FieldResolutionText), said(problem.FieldFix)))
-		case to == problem.Resolved && said(problem.FieldResolutionCode) == problem.RiskAccepted:
+		case to == problem.Resolved && textOf(problem.FieldResolutionCode) == problem.FixApplied && d.PhaseOf(incident) == string(workflow.Paused):
+			follow, err = resolveByFix(d, actor, incident, state, cmp.Or(textOf(problem.FieldResolutionText), textOf(problem.FieldFix)))
+		case to == problem.Resolved && textOf(problem.FieldResolutionCode) == problem.RiskAccepted:
 			var note record.Mutation
-			note, err = d.NewEntry(incident, trait.FieldNotes, said(problem.FieldResolutionText))
+			note, err = d.NewEntry(incident, trait.FieldNotes, textOf(problem.FieldResolutionText))
 			follow = []record.Mutation{note}
 		case to == problem.Duplicate:
 			original := given[problem.FieldDuplicateOf].AsRef()
@@ -160,8 +161,8 @@ func cascadeStatus(d *desk.Desk, actor desk.Actor, state *record.State, mutation
 	return drafts, nil
 }
 
-// previewResolution completes a step with what it is mostly filled with and, where it fixes a problem, with what becomes of the incidents. Whose callers would read the
-// resolution is asked for its words.
+// previewResolution adds to a transition that fixes a problem what would happen to its incidents. If any requester would receive the
+// resolution text, that text becomes required.
 func previewResolution(d *desk.Desk, state *record.State, step *desk.Step, person record.ID) error {
 	if step.Usual[problem.FieldResolutionCode].AsText() != problem.FixApplied {
 		return nil
@@ -185,43 +186,44 @@ func previewResolution(d *desk.Desk, state *record.State, step *desk.Step, perso
 		}
 	}
 	kind, _ := d.Kinds().Kind(state.Kind)
-	words, ok := kind.Field(problem.FieldResolutionText)
-	named := func(one record.Definition) bool { return one.Name == words.Name }
+	textField, ok := kind.Field(problem.FieldResolutionText)
+	named := func(one record.Definition) bool { return one.Name == textField.Name }
 	if ok && len(step.Frees.Solved) > 0 && !slices.ContainsFunc(step.Required, named) {
-		step.Required = append(step.Required, words)
+		step.Required = append(step.Required, textField)
 	}
 	return nil
 }
 
-// resolveByFix gives the steps that resolve an incident because the problem behind it was fixed; none where the way is barred or the incident lacks what it needs.
-func resolveByFix(d *desk.Desk, actor desk.Actor, incident, cause *record.State, how string) ([]record.Mutation, error) {
+// resolveByFix returns the transitions and the reply that resolve an incident because its problem was fixed. It returns none if the
+// actor has no path to a resolved state, or the incident lacks required fields.
+func resolveByFix(d *desk.Desk, actor desk.Actor, incident, cause *record.State, resolution string) ([]record.Mutation, error) {
 	machine, ok := d.MachineOf(incident)
 	if !ok {
 		return nil, nil
 	}
-	held, err := desk.RolesOf(d.Views(), actor.Person)
+	roles, err := desk.RolesOf(d.Views(), actor.Person)
 	if err != nil {
 		return nil, err
 	}
 	from := incident.Shown(trait.FieldStatus).AsText()
-	var way []workflow.Transition
+	var path []workflow.Transition
 	for _, state := range machine.States() {
 		if state.Phase == workflow.Resolved {
-			if way = machine.Way(from, state.Key, held); way != nil {
+			if path = machine.Way(from, state.Key, roles); path != nil {
 				break
 			}
 		}
 	}
 	with := []record.Pair{
-		{Field: trait.FieldResolutionCode, Value: record.Text("solved")}, {Field: trait.FieldResolutionText, Value: record.Text(how)},
+		{Field: trait.FieldResolutionCode, Value: record.Text("solved")}, {Field: trait.FieldResolutionText, Value: record.Text(resolution)},
 	}
 	if len(incident.Shown(trait.FieldService)) == 0 {
 		with = append(with, record.Pair{Field: trait.FieldService, Value: cause.Shown(problem.FieldService)})
 	}
 	var steps []record.Mutation
-	for i, step := range way {
+	for i, step := range path {
 		m := record.Mutation{Op: record.OpTransition, Record: incident.ID, Field: trait.FieldStatus, From: step.From, Value: record.Text(step.To)}
-		if i == len(way)-1 {
+		if i == len(path)-1 {
 			m.With = with
 		}
 		incident.Complete(&m)
@@ -233,12 +235,12 @@ func resolveByFix(d *desk.Desk, actor desk.Actor, incident, cause *record.State,
 	if len(steps) == 0 {
 		return nil, nil
 	}
-	reply, err := d.NewEntry(incident, trait.FieldReplies, how)
+	reply, err := d.NewEntry(incident, trait.FieldReplies, resolution)
 	return append(slices.Clip(steps), reply), err
 }
 
-// CreateFromIncidents makes a problem of what lies behind incidents, and links them with it, in one step. What it is about is taken from the first unless the fields
-// say otherwise.
+// CreateFromIncidents creates a problem and links the incidents to it, in one edit. Its title, description, service, impact and urgency
+// come from the first incident unless fields has them.
 func CreateFromIncidents(ctx context.Context, d *desk.Desk, actor desk.Actor, incidents []record.ID, fields map[string]record.Value) (*record.State, error) {
 	const op = "desk.Behind"
 	if len(incidents) == 0 {

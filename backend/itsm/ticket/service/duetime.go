@@ -6,10 +6,10 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// dueReasonRequired tells how a due time is set by hand.
+// dueReasonRequired explains how to override the due time.
 const dueReasonRequired = "When the ticket is due follows from its service level. To set another time, say why in the same step."
 
-// guardManualDueTime refuses a due time that somebody sets by hand and gives no reason for, unless they decide between two that have theirs.
+// guardManualDueTime refuses a manual due time without a reason, unless the edit picks one of two conflicting values that have one.
 func guardManualDueTime(c *desk.GuardContext) (*record.Reason, error) {
 	r, id, given := c.Reader, c.Mutation.Record, c.Given
 	if due, sets := given[ticket.FieldDueSet]; !sets || len(due) == 0 || desk.HasText(given[ticket.FieldDueReason]) {

@@ -16,6 +16,7 @@ import (
 	"holdfast/backend/service/sla"
 )
 
+// addPolicyAndRating adds the name of a ticket's SLA policy and its satisfaction rating to its fact.
 func addPolicyAndRating(d *desk.Desk, r record.Reader, state *record.State, f *metrics.Fact) {
 	if promise := d.Rulebook().Promise; promise != nil {
 		c := slaChoiceOf(r, state.Shown)
@@ -30,7 +31,7 @@ func addPolicyAndRating(d *desk.Desk, r record.Reader, state *record.State, f *m
 	}
 }
 
-// outcomeOfStatus tells what a state means for the work on a ticket.
+// outcomeOfStatus classifies a status as resolved, cancelled or, if it is not final, reopened.
 func outcomeOfStatus(d *desk.Desk, kind, status string) metrics.Happening {
 	machine, known := d.Machine(kind)
 	switch {
@@ -42,13 +43,14 @@ func outcomeOfStatus(d *desk.Desk, kind, status string) metrics.Happening {
 	return metrics.Resolved
 }
 
-func lifeOf(d *desk.Desk, state *record.State, history func() ([]record.Change, error)) (*metrics.Life, error) {
+// ticketTimeline returns a ticket's creation, responses, status changes and team handovers for reports.
+func ticketTimeline(d *desk.Desk, state *record.State, history func() ([]record.Change, error)) (*metrics.Life, error) {
 	channel := state.Text(ticket.FieldChannel)
 	life := &metrics.Life{
 		Created: state.Created.When().Time(), Alert: channel == "monitoring", Imported: state.Created.On != 0,
-		Called: slices.Contains(inPerson, channel) && !spokenTo(state), Responses: responsesOn(state),
+		Called: slices.Contains(inPersonChannels, channel) && !wasAnsweredInPerson(state), Responses: responseTimes(state),
 	}
-	// What a table brought and nobody has touched has no more history than it shows. A log leaves its steps in the work log.
+	// An unedited ticket from a spreadsheet has no history beyond its fields. One from an event log has its steps in the work log.
 	logged := len(state.Fields[trait.FieldWork].Items) > 0
 	if logged || state.Changed.Edit != state.Created.Edit {
 		rows, err := history()
@@ -58,10 +60,10 @@ func lifeOf(d *desk.Desk, state *record.State, history func() ([]record.Change, 
 		replayHistory(d, state, rows, life)
 	}
 	life.Turn(outcomeOfStatus(d, state.Kind, state.Text(trait.FieldStatus)), state.Origin(trait.FieldStatus).When().Time())
-	// A table says when it was resolved, not when each step was taken.
-	if end, said := life.Ended(), cmp.Or(state.Time(trait.FieldResolvedAt), state.Time(trait.FieldClosedAt)); len(life.Turns) == 1 && !logged && !said.IsZero() {
+	// A spreadsheet gives the time of resolution, but not that of each transition.
+	if end, resolvedAt := life.Ended(), cmp.Or(state.Time(trait.FieldResolvedAt), state.Time(trait.FieldClosedAt)); len(life.Turns) == 1 && !logged && !resolvedAt.IsZero() {
 		life.Turns = nil
-		life.Turn(end.To, said)
+		life.Turn(end.To, resolvedAt)
 	}
 	if d.MergedInto(state) != (record.ID{}) {
 		life.Turn(metrics.Cancelled, state.Origin(ticket.FieldMergedInto).When().Time())
@@ -69,6 +71,7 @@ func lifeOf(d *desk.Desk, state *record.State, history func() ([]record.Change, 
 	return life, nil
 }
 
+// replayHistory adds the status changes and team handovers of a ticket's history to life, without those that were undone.
 func replayHistory(d *desk.Desk, state *record.State, rows []record.Change, life *metrics.Life) {
 	var team record.ID
 	for _, row := range rows {
@@ -93,13 +96,14 @@ func replayHistory(d *desk.Desk, state *record.State, rows []record.Change, life
 	slices.SortFunc(life.HandOvers, time.Time.Compare)
 }
 
-func responsesOn(state *record.State) (responses []time.Time) {
-	if spokenTo(state) {
+// responseTimes returns when agents responded to the requester.
+func responseTimes(state *record.State) (responses []time.Time) {
+	if wasAnsweredInPerson(state) {
 		responses = append(responses, state.Created.When().Time())
 	}
-	for _, said := range conversationOf(state) {
-		if said.What == sla.Answered {
-			responses = append(responses, said.At)
+	for _, event := range replyEvents(state) {
+		if event.What == sla.Answered {
+			responses = append(responses, event.At)
 		}
 	}
 	return responses
@@ -110,11 +114,11 @@ func ticketFact(c *desk.FactContext, f *metrics.Fact) error {
 	if c.State.Archived || sitemove.MovedTo(c.State) != "" {
 		return nil
 	}
-	life, err := lifeOf(c.Desk, c.State, c.History)
+	life, err := ticketTimeline(c.Desk, c.State, c.History)
 	if err != nil {
 		return err
 	}
-	life.Clocks = clocksBy(c.Desk, c.Reader, c.State, max(clock.At(c.Now), c.State.Changed.At).Time())
+	life.Clocks = clocksFrom(c.Desk, c.Reader, c.State, max(clock.At(c.Now), c.State.Changed.At).Time())
 	life.Tell(f)
 	addPolicyAndRating(c.Desk, c.Reader, c.State, f)
 	return nil

@@ -19,7 +19,7 @@ import (
 	"holdfast/backend/service/task"
 )
 
-// MayNeedFulfilment reports whether Fulfil may have something to say of a record that was just touched.
+// MayNeedFulfilment reports whether Fulfil may have work to do for a record that has just changed.
 func MayNeedFulfilment(d *desk.Desk, state *record.State) bool {
 	if state.Kind == task.Task {
 		return len(state.Shown(task.FieldFor)) > 0
@@ -27,8 +27,8 @@ func MayNeedFulfilment(d *desk.Desk, state *record.State) bool {
 	return d.Kinds().Has(state.Kind, trait.Approved) && len(state.Shown(trait.FieldForm)) > 0
 }
 
-// Fulfil gives the next of the system's edits that carry out what was asked for with a form; nil: there is nothing to do now. state is the committed request, or
-// a task of it. The edit follows from committed state alone, so two leaders propose the same.
+// Fulfil returns the next system edit that fulfils a request made with a form, or nil if there is nothing to do now. state is the
+// committed request, or one of its tasks. The edit depends only on committed state, so two leaders propose the same.
 func Fulfil(d *desk.Desk, r record.Reader, state *record.State) (*record.Draft, error) {
 	if state != nil && state.Kind == task.Task {
 		of, err := r.Committed(state.Shown(task.FieldFor).AsRef())
@@ -40,15 +40,15 @@ func Fulfil(d *desk.Desk, r record.Reader, state *record.State) (*record.Draft, 
 	if state == nil || state.Archived || sitemove.MovedTo(state) != "" || !MayNeedFulfilment(d, state) || state.Kind == task.Task {
 		return nil, nil
 	}
-	machine, alive := d.MachineOf(state)
-	if !alive || len(state.Fields[trait.FieldStatus].Values) != 1 {
+	machine, hasWorkflow := d.MachineOf(state)
+	if !hasWorkflow || len(state.Fields[trait.FieldStatus].Values) != 1 {
 		return nil, nil
 	}
 	w := &fulfilment{desk: d, reader: r, request: state, machine: machine}
-	if err := w.find(); err != nil {
+	if err := w.loadTasks(); err != nil {
 		return nil, err
 	}
-	mutations, err := w.next()
+	mutations, err := w.nextMutations()
 	if err != nil || len(mutations) == 0 {
 		return nil, err
 	}
@@ -56,7 +56,7 @@ func Fulfil(d *desk.Desk, r record.Reader, state *record.State) (*record.Draft, 
 	return &draft, nil
 }
 
-// isFulfilmentObsolete reports whether an edit would do what is done already, or what nobody wants any more.
+// isFulfilmentObsolete reports whether an edit would do something that is already done, or is no longer wanted.
 func isFulfilmentObsolete(d *desk.Desk, r record.Reader, state *record.State, e *record.Edit) (bool, error) {
 	if e.Mutations[0].Op == record.OpCreate {
 		for i := range e.Mutations {
@@ -70,12 +70,12 @@ func isFulfilmentObsolete(d *desk.Desk, r record.Reader, state *record.State, e 
 			}
 		}
 	}
-	owed, err := Fulfil(d, r, state)
-	if err != nil || owed == nil {
+	pending, err := Fulfil(d, r, state)
+	if err != nil || pending == nil {
 		return true, err
 	}
 	return slices.ContainsFunc(e.Mutations, func(m record.Mutation) bool {
-		return !slices.ContainsFunc(owed.Mutations, func(o record.Mutation) bool {
+		return !slices.ContainsFunc(pending.Mutations, func(o record.Mutation) bool {
 			return o.Op == m.Op && o.Record == m.Record && o.Field == m.Field && o.Value.Equal(m.Value)
 		})
 	}), nil
@@ -83,51 +83,51 @@ func isFulfilmentObsolete(d *desk.Desk, r record.Reader, state *record.State, e 
 
 // fulfilment is a request with its tasks.
 type fulfilment struct {
-	desk    *desk.Desk
-	reader  record.Reader
-	request *record.State
-	machine *workflow.Machine
-	made    []*record.State // by the system, in this round and those before it
-	all     []*record.State // with those that people have added
+	desk      *desk.Desk
+	reader    record.Reader
+	request   *record.State
+	machine   *workflow.Machine
+	generated []*record.State // by the system, in this approval round and earlier ones
+	all       []*record.State // including those that people added, without archived ones
 }
 
-// taskID names the task at a place among those of a round, so that it is made once, whatever becomes of the form.
+// taskID derives the id of the task at an index of an approval round, so that it is created only once, even if the form changes.
 func taskID(request, round record.ID, place int) record.ID {
 	name := binary.BigEndian.AppendUint32(append([]byte("task "), round[:]...), uint32(place))
 	return uuid.NewSHA1(request, name)
 }
 
-func (w *fulfilment) round() record.ID {
+func (w *fulfilment) roundID() record.ID {
 	if round := approval.RoundOn(w.request); round != nil {
 		return round.ID
 	}
 	return record.ID{}
 }
 
-func (w *fulfilment) find() error {
+func (w *fulfilment) loadTasks() error {
 	rounds := []record.ID{{}}
 	for _, item := range w.request.Fields[trait.FieldApprovals].Items {
 		rounds = append(rounds, item.ID)
 	}
 	for _, round := range rounds {
 		for place := 0; ; place++ {
-			one, err := madeFor(w.reader, w.request, round, place)
+			one, err := generatedTask(w.reader, w.request, round, place)
 			if err != nil {
 				return err
 			}
 			if one == nil {
 				break
 			}
-			w.made = append(w.made, one)
+			w.generated = append(w.generated, one)
 		}
 	}
-	w.all = slices.Clone(w.made)
+	w.all = slices.Clone(w.generated)
 	for _, id := range w.desk.Having(task.Task, map[string][]string{task.FieldFor: {w.request.ID.String()}}) {
 		one, err := w.reader.Committed(id)
 		if err != nil {
 			return err
 		}
-		if one != nil && one.Shown(task.FieldFor).AsRef() == w.request.ID && !slices.ContainsFunc(w.made, func(m *record.State) bool { return m.ID == id }) {
+		if one != nil && one.Shown(task.FieldFor).AsRef() == w.request.ID && !slices.ContainsFunc(w.generated, func(m *record.State) bool { return m.ID == id }) {
 			w.all = append(w.all, one)
 		}
 	}
@@ -135,39 +135,40 @@ func (w *fulfilment) find() error {
 	return nil
 }
 
-func (w *fulfilment) next() ([]record.Mutation, error) {
-	if slices.ContainsFunc(w.made, func(one *record.State) bool { return !one.Archived && one.Space != w.request.Space }) {
-		return nil, nil // they are on their way from another site
+// nextMutations returns the next thing to do: drop the tasks, create them, open those that are ready, or advance the request.
+func (w *fulfilment) nextMutations() ([]record.Mutation, error) {
+	if slices.ContainsFunc(w.generated, func(one *record.State) bool { return !one.Archived && one.Space != w.request.Space }) {
+		return nil, nil // they are still being moved from another site
 	}
 	status := w.request.Shown(trait.FieldStatus).AsText()
 	phase := w.machine.Phase(status)
 	withdrawn := phase == workflow.Closed && len(w.request.Shown(trait.FieldResolvedAt)) == 0
 	if withdrawn || !w.machine.Granted(status) {
-		return w.drop(), nil
+		return w.dropTasks(), nil
 	}
 	if phase == workflow.Resolved || phase == workflow.Closed {
 		return nil, nil
 	}
-	first, err := madeFor(w.reader, w.request, w.round(), 0)
+	first, err := generatedTask(w.reader, w.request, w.roundID(), 0)
 	if err != nil {
 		return nil, err
 	}
 	if first == nil {
-		return w.make()
+		return w.createTasks()
 	}
-	if opened := w.open(); len(opened) > 0 {
+	if opened := w.openReadyTasks(); len(opened) > 0 {
 		return opened, nil
 	}
-	return w.goOn(status), nil
+	return w.advanceRequest(status), nil
 }
 
-// make gives the tasks that the form names, all in one edit: those that wait for none are open.
-func (w *fulfilment) make() ([]record.Mutation, error) {
+// createTasks returns the mutations that create all tasks of the form. Those without predecessors start open.
+func (w *fulfilment) createTasks() ([]record.Mutation, error) {
 	filled := w.desk.Approvals().FormOf(w.request)
 	if filled == nil {
 		return nil, nil
 	}
-	round, places := w.round(), map[string]int{}
+	round, places := w.roundID(), map[string]int{}
 	begun := w.request.Fields[trait.FieldStatus].Values[0].When().Time().UnixMicro()
 	var all []record.Mutation
 	for place, one := range filled.Work() {
@@ -176,7 +177,7 @@ func (w *fulfilment) make() ([]record.Mutation, error) {
 		c.Fields = map[string]record.Value{
 			task.FieldFor: record.Ref(w.request.ID), task.FieldPlace: record.Integer(begun + int64(place)*int64(time.Second/time.Microsecond)),
 			trait.FieldTitle: record.Text(one.Label), trait.FieldDescription: record.Text(one.Description),
-			trait.FieldTeam: w.team(one.File, one.Team),
+			trait.FieldTeam: w.teamNamed(one.File, one.Team),
 		}
 		for _, before := range one.After {
 			c.Elements[task.FieldAfter] = append(c.Elements[task.FieldAfter], record.Ref(taskID(w.request.ID, round, places[before])))
@@ -193,14 +194,14 @@ func (w *fulfilment) make() ([]record.Mutation, error) {
 	return all, nil
 }
 
-// hasState reports whether the life cycle of a kind has a state.
+// hasState reports whether the workflow of a kind has a state.
 func hasState(d *desk.Desk, kind, state string) bool {
-	machine, alive := d.Machine(kind)
-	return alive && slices.ContainsFunc(machine.States(), func(s workflow.State) bool { return s.Key == state })
+	machine, hasWorkflow := d.Machine(kind)
+	return hasWorkflow && slices.ContainsFunc(machine.States(), func(s workflow.State) bool { return s.Key == state })
 }
 
-// team gives the team of a name; where there is none, the one that has the request.
-func (w *fulfilment) team(file, name string) record.Value {
+// teamNamed returns the team that a name in a configuration file refers to, or else the request's team.
+func (w *fulfilment) teamNamed(file, name string) record.Value {
 	for _, id := range w.desk.Having(identity.Team, nil) {
 		team, err := w.reader.Committed(id)
 		if err == nil && name != "" && team != nil && !team.Archived && w.desk.Refers(team, file, name) {
@@ -210,8 +211,9 @@ func (w *fulfilment) team(file, name string) record.Value {
 	return w.request.Shown(trait.FieldTeam)
 }
 
-// open gives the steps that open those tasks whose turn has come. What somebody put off by hand stays.
-func (w *fulfilment) open() []record.Mutation {
+// openReadyTasks returns the transitions that open the tasks whose predecessors are finished. Tasks that a person set to waiting stay
+// so.
+func (w *fulfilment) openReadyTasks() []record.Mutation {
 	var steps []record.Mutation
 	for _, one := range w.all {
 		if held := one.Fields[trait.FieldStatus].Values; len(held) == 1 && held[0].Author == (record.ID{}) && w.desk.IsTaskReady(one, w.all) {
@@ -221,20 +223,21 @@ func (w *fulfilment) open() []record.Mutation {
 	return steps
 }
 
-// drop takes away what nobody has to do any more, because the request was withdrawn, refused, or is decided on anew.
-func (w *fulfilment) drop() []record.Mutation {
-	machine, alive := w.desk.Machine(task.Task)
+// dropTasks returns the transitions that drop the unfinished tasks, because the request was cancelled or rejected, or needs approval
+// again.
+func (w *fulfilment) dropTasks() []record.Mutation {
+	machine, hasWorkflow := w.desk.Machine(task.Task)
 	var steps []record.Mutation
-	for _, one := range w.made {
-		if alive && !one.Archived && !w.desk.IsFinished(one) && machine.Allowed(one.Shown(trait.FieldStatus).AsText(), task.Dropped) == nil {
+	for _, one := range w.generated {
+		if hasWorkflow && !one.Archived && !w.desk.IsFinished(one) && machine.Allowed(one.Shown(trait.FieldStatus).AsText(), task.Dropped) == nil {
 			steps = append(steps, desk.TransitionTo(one, task.Dropped))
 		}
 	}
 	return steps
 }
 
-// goOn takes the request on with its tasks: it is being fulfilled once the first is done, and ends with the last.
-func (w *fulfilment) goOn(status string) []record.Mutation {
+// advanceRequest moves the request into fulfilment once the first task is done, and resolves it after the last one.
+func (w *fulfilment) advanceRequest(status string) []record.Mutation {
 	var done, last int64 // how many are done, and when the last one was finished
 	open := 0
 	for _, one := range w.all {
@@ -258,32 +261,33 @@ func (w *fulfilment) goOn(status string) []record.Mutation {
 		}
 		for _, step := range w.machine.Next(status) {
 			if len(step.Roles) == 0 && w.machine.Phase(step.To) == workflow.Open {
-				return w.take([]workflow.Transition{step})
+				return w.transitionsAlong([]workflow.Transition{step})
 			}
 		}
 		return nil
 	}
 	reopened := w.request.Fields[trait.FieldReopenCount].Sum > 0
 	if reopened && int64(w.request.Fields[trait.FieldStatus].Values[0].When()) > last {
-		return nil // somebody took it up again although all was done
+		return nil // somebody reopened it after all tasks were done
 	}
 	for _, state := range w.machine.States() {
 		if state.Phase == workflow.Resolved {
-			if way := w.machine.Way(status, state.Key, nil); way != nil {
-				return w.take(way)
+			if path := w.machine.Way(status, state.Key, nil); path != nil {
+				return w.transitionsAlong(path)
 			}
 		}
 	}
 	return nil
 }
 
-// take gives the steps of a way, with what the caller is told at its end; none where the request lacks something that only a person can say.
-func (w *fulfilment) take(way []workflow.Transition) []record.Mutation {
-	m := desk.TransitionTo(w.request, way[len(way)-1].To)
+// transitionsAlong returns the transitions of a path, with a resolution text if one is required. It returns none if the request lacks a
+// field that only a person can fill in.
+func (w *fulfilment) transitionsAlong(path []workflow.Transition) []record.Mutation {
+	m := desk.TransitionTo(w.request, path[len(path)-1].To)
 	if len(w.request.Shown(trait.FieldResolutionText)) == 0 && slices.Contains(w.machine.Required("", m.Value.AsText()), trait.FieldResolutionText) {
-		m.With = []record.Pair{{Field: trait.FieldResolutionText, Value: record.Text(w.outcome())}}
+		m.With = []record.Pair{{Field: trait.FieldResolutionText, Value: record.Text(w.resolutionText())}}
 	}
-	steps := desk.SplitTransition(w.machine, m, way)
+	steps := desk.SplitTransition(w.machine, m, path)
 	for i := range steps {
 		if w.desk.Transitions().MissingFields(w.machine, w.request, &steps[i], steps[i].From, false) != "" {
 			return nil
@@ -292,8 +296,8 @@ func (w *fulfilment) take(way []workflow.Transition) []record.Mutation {
 	return steps
 }
 
-// outcome says what was done: in the words of the form, or else by the names of the tasks.
-func (w *fulfilment) outcome() string {
+// resolutionText returns the form's completion text, or else the titles of the tasks that were not dropped.
+func (w *fulfilment) resolutionText() string {
 	if filled := w.desk.Approvals().FormOf(w.request); filled != nil && filled.Done() != "" {
 		return filled.Done()
 	}
@@ -306,9 +310,9 @@ func (w *fulfilment) outcome() string {
 	return strings.Join(titles, "; ")
 }
 
-// madeFor gives the task that the system made at a place of a request's round, at whichever site the request was then; nil: none was made. One that is still on
-// its way is in another space than the request.
-func madeFor(r record.Reader, request *record.State, round record.ID, place int) (*record.State, error) {
+// generatedTask returns the task that the system created at an index of a request's approval round, at whichever site the request was
+// then, or nil. A task that is still being moved is in another space than the request.
+func generatedTask(r record.Reader, request *record.State, round record.ID, place int) (*record.State, error) {
 	made, err := r.Committed(taskID(request.ID, round, place))
 	from, _ := sitemove.MovedFrom(request)
 	if err != nil || made != nil || from == (record.ID{}) {
@@ -321,7 +325,7 @@ func madeFor(r record.Reader, request *record.State, round record.ID, place int)
 	if landing, _, err := sitemove.Landing(r, former); err != nil || landing != request.ID {
 		return nil, err // an import may name any origin
 	}
-	made, err = madeFor(r, former, round, place)
+	made, err = generatedTask(r, former, round, place)
 	if err != nil || made == nil {
 		return nil, err
 	}

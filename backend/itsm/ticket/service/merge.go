@@ -14,7 +14,7 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// NotMergeable is the code of two tickets that cannot become one.
+// NotMergeable is the code of a merge that is not allowed.
 const NotMergeable fault.Code = "not_mergeable"
 
 // mergeTarget returns the ticket that one was merged into, or the zero id.
@@ -24,29 +24,29 @@ func mergeTarget(r record.Reader, state *record.State) record.ID {
 	}
 	into, err := ticket.MergedInto(r, state)
 	if err != nil {
-		return state.Shown(ticket.FieldMergedInto).AsRef() // what cannot be read now breaks no circle
+		return state.Shown(ticket.FieldMergedInto).AsRef() // a cycle cannot be checked while a record is unreadable
 	}
 	return into
 }
 
-// MergedFrom gives the tickets that stand in one, also through others, the oldest first. So one page shows all that was said of the matter.
+// MergedFrom returns the tickets that were merged into one, directly or through others, oldest first.
 func MergedFrom(d *desk.Desk, into *record.State) ([]*record.State, error) {
 	if !ticket.Is(into.Kind) {
 		return nil, nil
 	}
 	var merged []*record.State
 	known := map[record.ID]bool{into.ID: true}
-	for look := []record.ID{into.ID}; len(look) > 0; look = look[1:] {
-		for _, id := range d.Having(into.Kind, map[string][]string{ticket.FieldMergedInto: {look[0].String()}}) {
+	for queue := []record.ID{into.ID}; len(queue) > 0; queue = queue[1:] {
+		for _, id := range d.Having(into.Kind, map[string][]string{ticket.FieldMergedInto: {queue[0].String()}}) {
 			state, err := d.Store().View(id)
 			if err != nil {
 				return nil, err
 			}
-			if state == nil || known[id] || state.Archived || d.MergedInto(state) != look[0] {
+			if state == nil || known[id] || state.Archived || d.MergedInto(state) != queue[0] {
 				continue
 			}
 			known[id] = true
-			merged, look = append(merged, state), append(look, id)
+			merged, queue = append(merged, state), append(queue, id)
 		}
 	}
 	slices.SortFunc(merged, func(a, b *record.State) int {
@@ -67,7 +67,8 @@ func requireMergeTarget(c *desk.GuardContext) (*record.Reason, error) {
 	return nil, nil
 }
 
-// refuseMerge gives the reason why a ticket cannot stand in another one. One that is not here yet may be on its way.
+// refuseMerge returns the reason why a ticket cannot be merged into another one, or nil. A missing target is accepted, because it may
+// not be synced yet.
 func refuseMerge(d *desk.Desk, r record.Reader, mutations []record.Mutation) (*record.Reason, error) {
 	for i := range mutations {
 		m := &mutations[i]
@@ -85,10 +86,10 @@ func refuseMerge(d *desk.Desk, r record.Reader, mutations []record.Mutation) (*r
 		refuse := func(sentence string) (*record.Reason, error) {
 			return &record.Reason{Code: string(NotMergeable), Sentence: sentence}, nil
 		}
-		switch encircles, err := ticket.Encircles(r, state.ID, other.ID); {
+		switch makesCycle, err := ticket.Encircles(r, state.ID, other.ID); {
 		case err != nil:
 			return nil, err
-		case encircles:
+		case makesCycle:
 			return refuse("These two are one already. Undo that merge first to have it the other way round.")
 		case !ticket.Is(other.Kind):
 			return refuse("Only a ticket can take in another ticket. Link the two instead.")
@@ -99,7 +100,7 @@ func refuseMerge(d *desk.Desk, r record.Reader, mutations []record.Mutation) (*r
 		case other.Space != state.Space:
 			return refuse("The two tickets belong to different sites. Move one to the other's site, then merge them.")
 		}
-		if hides, err := wouldHide(d, r, state, other); err != nil {
+		if hides, err := hidesOpenTicket(d, r, state, other); err != nil {
 			return nil, err
 		} else if hides {
 			return refuse("An open ticket cannot be merged into one that is resolved or closed. Reopen that ticket first, or link the two.")
@@ -108,21 +109,21 @@ func refuseMerge(d *desk.Desk, r record.Reader, mutations []record.Mutation) (*r
 	return nil, nil
 }
 
-// wouldHide reports whether a merge would take an open ticket out of every queue, because the work on its target has ended.
-func wouldHide(d *desk.Desk, r record.Reader, state, target *record.State) (bool, error) {
-	shelf := d.ShelfOn(r)
-	if further := MergeTargets(shelf, target); len(further) > 0 {
+// hidesOpenTicket reports whether a merge would take an open ticket out of every queue, because the work on its target has ended.
+func hidesOpenTicket(d *desk.Desk, r record.Reader, state, target *record.State) (bool, error) {
+	records := d.ShelfOn(r)
+	if further := MergeTargets(records, target); len(further) > 0 {
 		target = further[len(further)-1].Ticket
 	}
 	ended := func(one *record.State) bool {
 		phase := workflow.Phase(d.Phase(one.Kind, one.Text(trait.FieldStatus)))
 		return one.Archived || phase == workflow.Resolved || phase == workflow.Closed
 	}
-	return ended(target) && !ended(state), shelf.Err()
+	return ended(target) && !ended(state), records.Err()
 }
 
-// isReverseMerge reports whether an edit does nothing but merge two tickets that somebody else has merged the other way round meanwhile. Both wanted them to be
-// one matter, which they are, so nobody has to look at it.
+// isReverseMerge reports whether an edit only merges two tickets that somebody else has meanwhile merged the other way round. Both
+// wanted one ticket, so nobody has to review it.
 func isReverseMerge(r record.Reader, e *record.Edit) (bool, error) {
 	if len(e.Mutations) != 1 || e.Unreadable != "" {
 		return false, nil

@@ -11,7 +11,8 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// MergeAudience selects among a merge target and the tickets merged into it. It returns none for a ticket without merges.
+// MergeAudience returns the ids of a merge target and the tickets merged into it that selects accepts. It returns none for a ticket
+// without merges.
 func MergeAudience(s *desk.Shelf, target *record.State, selects func(*record.State) bool) (tickets []record.ID) {
 	family := WithMerged(s, target)
 	for _, one := range family {
@@ -42,7 +43,7 @@ type MergeTarget struct {
 // MergeTargets returns the ticket that one was merged into, followed by those that the target was merged into or moved to in turn.
 func MergeTargets(s *desk.Shelf, merged *record.State) (targets []MergeTarget) {
 	var since clock.Stamp
-	for state := merged; len(targets) < hopsMax; {
+	for state := merged; len(targets) < maxHops; {
 		next := s.One(s.Desk().MergedIntoBy(s.Reader(), state))
 		if next != nil {
 			since = max(since, state.Origin(ticket.FieldMergedInto).When())
@@ -61,7 +62,7 @@ func MergeTargets(s *desk.Shelf, merged *record.State) (targets []MergeTarget) {
 
 // MergedTickets returns the tickets that were merged into one, including those merged before it moved here from another site.
 func MergedTickets(s *desk.Shelf, target *record.State) (merged []*record.State) {
-	for hops := 0; target != nil && hops < hopsMax; hops++ {
+	for hops := 0; target != nil && hops < maxHops; hops++ {
 		more, err := MergedFrom(s.Desk(), target)
 		s.Fail(err)
 		for _, one := range more {

@@ -25,29 +25,29 @@ func (m *Message) ShowPicture(place, path string) {
 	}
 }
 
-// Message is what a node writes down for somebody who has no desktop.
+// Message is a mail or portal message that a node records for somebody who has no desktop.
 type Message struct {
-	ID           record.ID // so that it is written once
-	Action       string    // ActionMail or ActionPortal
-	From         record.ID // zero: nobody who is known
+	ID           record.ID // chosen by the caller, so that it is recorded only once
+	Action       string    // desk.ActionMail or desk.ActionPortal
+	From         record.ID // zero if the sender is unknown
 	Text, Quoted string
-	Note         bool        // it is internal
-	Audience     []record.ID // on a merge target, the tickets whose people may read it; none: all
+	Note         bool        // an internal note, not a reply
+	Audience     []record.ID // on a merge target, the tickets whose people may read it; empty means all
 	Mailed       bool
 	Files        []attachment.File
 }
 
-// TakesPart reports whether a person is a ticket's caller, or watches it.
+// IsParticipant reports whether a person is a ticket's requester or one of its watchers.
 func TakesPart(state *record.State, person record.ID) bool {
 	return person != (record.ID{}) && (state.Ref(trait.FieldCaller) == person || slices.Contains(state.Refs(trait.FieldWatchers), person))
 }
 
-// hopsMax bounds the merges and moves that are followed.
-const hopsMax = 100
+// maxHops limits the merges and moves that are followed.
+const maxHops = 100
 
-// CurrentTicket gives the record as which one goes on after merges and moves; nil for nil.
+// CurrentTicket follows merges and site moves to the ticket in which the work continues. It returns nil for nil.
 func CurrentTicket(s *desk.Shelf, state *record.State) *record.State {
-	for hops := 0; state != nil && hops < hopsMax; hops++ {
+	for hops := 0; state != nil && hops < maxHops; hops++ {
 		next := s.One(s.Desk().MergedInto(state))
 		if sitemove.MovedTo(state) != "" {
 			var err error
@@ -62,7 +62,7 @@ func CurrentTicket(s *desk.Shelf, state *record.State) *record.State {
 	return state
 }
 
-// OpeningEdit gives the system's edit that makes a record of a message, in the name of its sender.
+// CreationFromMessage returns the system edit that creates a record from a message, in the name of its sender.
 func OpeningEdit(d *desk.Desk, c desk.Creation, m *Message) (record.Draft, error) {
 	c.ID, c.Action = m.ID, m.Action
 	draft, _, err := d.DraftOf(desk.Actor{}, c)
@@ -89,8 +89,8 @@ func MessageEntry(d *desk.Desk, on record.ID, m *Message) record.Mutation {
 	return entry
 }
 
-// MessageEdits gives the system's edits that add a message to a record. A requester's answer resumes a ticket that was on hold or resolved,
-// also if it is kept as a note. The note of a requester who is an agent is ordinary work on the ticket.
+// MessageEdits returns the system edits that add a message to a record. A requester's answer resumes a ticket that was on hold or
+// resolved, even if it is kept as a note. The note of a requester who is an agent is ordinary work on the ticket.
 func MessageEdits(d *desk.Desk, state *record.State, m *Message) []record.Draft {
 	entry := MessageEntry(d, state.ID, m)
 	state.Complete(&entry)
@@ -105,6 +105,7 @@ func MessageEdits(d *desk.Desk, state *record.State, m *Message) []record.Draft 
 	return drafts
 }
 
+// ApplyTo adds the message's files to a draft, as attachments of the record on, and attributes all mutations to the sender.
 func (m *Message) Sign(draft record.Draft, on record.ID) record.Draft {
 	for _, file := range m.Files {
 		draft.Mutations = append(draft.Mutations, record.Mutation{Op: record.OpAppend, Record: on, Field: attachment.Field, Item: file.ID, Value: file.Value()})
@@ -116,7 +117,8 @@ func (m *Message) Sign(draft record.Draft, on record.ID) record.Draft {
 	return draft
 }
 
-// PersonByAddress gives the id of whoever has an address, and the system's edit that makes them known where they are not. They get no role.
+// PersonByAddress returns the id of the person with a mail address. If there is none, it also returns the system edit that creates
+// them, without a role.
 func PersonByAddress(d *desk.Desk, book identity.Book, who mail.Address, action string) (record.ID, []record.Draft, error) {
 	if person := book.At(who.Email); person != nil {
 		return person.ID, nil, nil
@@ -124,7 +126,7 @@ func PersonByAddress(d *desk.Desk, book identity.Book, who mail.Address, action 
 	if who.Email == "" {
 		return record.ID{}, nil, nil
 	}
-	for id := identity.IDByAddress(who.Email); ; id = uuid.NewSHA1(id, nil) { // whoever had the address first may have another one by now
+	for id := identity.IDByAddress(who.Email); ; id = uuid.NewSHA1(id, nil) { // the first holder of the address may have changed theirs
 		person, err := d.Store().View(id)
 		if err != nil || person != nil && strings.EqualFold(person.Text(identity.FieldEmail), who.Email) {
 			return id, nil, err

@@ -15,14 +15,15 @@ import (
 	"holdfast/backend/service/task"
 )
 
-// ParentOf gives the record that a task or a visit is for; zero for all others.
+// ParentOf returns the record that a task or a visit belongs to, or zero for any other record.
 func ParentOf(state *record.State) record.ID {
 	return cmp.Or(state.Shown(task.FieldFor).AsRef(), state.Shown(visit.FieldFor).AsRef())
 }
 
-// belonging gives the committed records of a kind that name another one in a field, in the order of their ids. noted is one that the lists may not have yet.
-func belonging(d *desk.Desk, r record.Reader, kind, field string, to, noted record.ID) ([]*record.State, error) {
-	ids := append(d.Having(kind, map[string][]string{field: {to.String()}}), noted)
+// childRecords returns the committed records of a kind whose field refers to the record to, sorted by id. recent is one that the lists
+// may not have yet.
+func childRecords(d *desk.Desk, r record.Reader, kind, field string, to, recent record.ID) ([]*record.State, error) {
+	ids := append(d.Having(kind, map[string][]string{field: {to.String()}}), recent)
 	slices.SortFunc(ids, func(a, b record.ID) int { return bytes.Compare(a[:], b[:]) })
 	var found []*record.State
 	for _, id := range slices.Compact(ids) {
@@ -37,16 +38,16 @@ func belonging(d *desk.Desk, r record.Reader, kind, field string, to, noted reco
 	return found, nil
 }
 
-// goAlong sends the tasks of a record after it once it has arrived, and tells the new site of its visits. These stay in the sheet of times of the site that
-// made them.
-func goAlong(d *desk.Desk, r record.Reader, old, here *record.State, noted record.ID) ([]record.Draft, error) {
-	tasks, err := belonging(d, r, task.Task, task.FieldFor, old.ID, noted)
+// moveChildren moves the tasks of a record after it has arrived, and adds a note about each of its visits at the new site. The visits
+// stay in the timesheet of the site that made them.
+func moveChildren(d *desk.Desk, r record.Reader, old, here *record.State, recent record.ID) ([]record.Draft, error) {
+	tasks, err := childRecords(d, r, task.Task, task.FieldFor, old.ID, recent)
 	if err != nil {
 		return nil, err
 	}
 	var sent []record.Mutation
 	for _, one := range tasks {
-		if one.Space == old.Space && sitemove.MovedTo(one) == "" && len(sent) < carryItems {
+		if one.Space == old.Space && sitemove.MovedTo(one) == "" && len(sent) < maxCopyItems {
 			sent = append(sent, record.Mutation{Op: record.OpSet, Record: one.ID, Field: sitemove.FieldMovedTo, Value: sitemove.Toward(here.Space.Site())})
 		}
 	}
@@ -54,16 +55,16 @@ func goAlong(d *desk.Desk, r record.Reader, old, here *record.State, noted recor
 	if len(sent) > 0 {
 		drafts = append(drafts, desk.SystemDraft(old.Space, desk.ActionGoAlong, sent))
 	}
-	visits, err := belonging(d, r, visit.Visit, visit.FieldFor, old.ID, noted)
+	visits, err := childRecords(d, r, visit.Visit, visit.FieldFor, old.ID, recent)
 	if err != nil {
 		return nil, err
 	}
 	for _, one := range visits {
 		report := visit.Read(one)
-		words := report.Summary(old.Space.Site())
+		summary := report.Summary(old.Space.Site())
 		note := []record.Mutation{{
-			Op: record.OpAppend, Record: here.ID, Field: trait.FieldNotes, Item: uuid.NewSHA1(one.ID, []byte(words)),
-			Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(words)}), By: report.Technician, On: report.Left,
+			Op: record.OpAppend, Record: here.ID, Field: trait.FieldNotes, Item: uuid.NewSHA1(one.ID, []byte(summary)),
+			Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(summary)}), By: report.Technician, On: report.Left,
 		}}
 		if report.Left != 0 && !desk.HasAllEntries(here, note) {
 			drafts = append(drafts, desk.SystemDraft(here.Space, desk.ActionFollow, note))
@@ -72,8 +73,8 @@ func goAlong(d *desk.Desk, r record.Reader, old, here *record.State, noted recor
 	return drafts, nil
 }
 
-// repoint has an arriving task name its record, and the tasks before it, as the new site knows them.
-func repoint(r record.Reader, mutations []record.Mutation) error {
+// remapTaskReferences makes an arriving task refer to its parent and its predecessors by their ids at the new site.
+func remapTaskReferences(r record.Reader, mutations []record.Mutation) error {
 	for i := range mutations {
 		m := &mutations[i]
 		if m.Field != task.FieldFor && m.Field != task.FieldAfter {

@@ -28,12 +28,13 @@ func mayRate(state *record.State, author record.ID) bool {
 	return state.Ref(trait.FieldCaller) == author && state.Origin(trait.FieldCaller).At <= given.At
 }
 
-// IsRateable reports whether a ticket was resolved, so that its caller can say how it went.
+// IsRateable reports whether a ticket was resolved, not cancelled, so that its requester can rate it.
 func IsRateable(d *desk.Desk, state *record.State) bool {
 	return state != nil && ticket.Is(state.Kind) && desk.IsFinalPhaseName(d.PhaseOf(state)) && outcomeOfStatus(d, state.Kind, state.Text(trait.FieldStatus)) == metrics.Resolved
 }
 
-// RatingEdit gives the system's edit for a caller's answer. A mark that turns bad makes a task for the team's lead, or else for the service's owner.
+// RatingEdit returns the system edit that records a requester's rating. A rating that turns bad creates a follow-up task for the team's
+// lead, or else the service's owner or the assignee.
 func RatingEdit(d *desk.Desk, state *record.State, rating *ticket.Rating, m *Message) (record.Draft, error) {
 	if !rating.Valid() || !IsRateable(d, state) {
 		return record.Draft{}, fault.New(fault.Invalid, "desk.Rating", "A ticket that is resolved takes a mark from 1 to 5.")
@@ -43,20 +44,20 @@ func RatingEdit(d *desk.Desk, state *record.State, rating *ticket.Rating, m *Mes
 	if before, _ := ticket.RatingOn(state); !rating.Bad() || before.Bad() {
 		return draft, nil
 	}
-	shelf := d.Shelf()
-	team, service := cmp.Or(shelf.One(state.Ref(trait.FieldTeam)), &record.State{}), cmp.Or(shelf.One(state.Ref(trait.FieldService)), &record.State{})
+	records := d.Shelf()
+	team, service := cmp.Or(records.One(state.Ref(trait.FieldTeam)), &record.State{}), cmp.Or(records.One(state.Ref(trait.FieldService)), &record.State{})
 	leads := []record.ID{team.Ref(identity.FieldLead), service.Ref(trait.FieldOwner), state.Ref(trait.FieldAssignee)}
 	lead := cmp.Or(desk.WithoutInactive(d.Views(), leads)...)
-	title := fmt.Sprintf(desk.InLanguage(shelf.One(lead), "Follow up on a mark of %d of 5", "Bewertung %d von 5 nachgehen"), rating.Mark)
+	title := fmt.Sprintf(desk.InLanguage(records.One(lead), "Follow up on a mark of %d of 5", "Bewertung %d von 5 nachgehen"), rating.Mark)
 	followUp, _, err := d.DraftOf(desk.Actor{}, desk.Creation{ID: uuid.NewSHA1(m.ID, nil), Kind: task.Task, Site: state.Space.Site(), Fields: map[string]record.Value{
 		trait.FieldTitle: record.Text(title), trait.FieldDescription: record.Text(markdown.Escape(rating.Text)), task.FieldFor: record.Ref(state.ID),
 		trait.FieldTeam: record.Ref(team.ID), trait.FieldAssignee: record.Ref(lead),
 	}})
 	draft.Mutations = append(draft.Mutations, followUp.Mutations...)
-	return draft, cmp.Or(err, shelf.Err())
+	return draft, cmp.Or(err, records.Err())
 }
 
-// Rate notes an answer that the caller gives on an agent's screen. The history names the agent.
+// Rate records a rating that the requester gives on an agent's screen. The history names the agent.
 func Rate(ctx context.Context, d *desk.Desk, actor desk.Actor, state *record.State, rating *ticket.Rating) error {
 	item, err := d.NewID()
 	if err != nil {

@@ -17,7 +17,7 @@ import (
 	"holdfast/backend/service/task"
 )
 
-// hasArrived reports whether a ticket that arrives is here already.
+// hasArrived reports whether an arrival is obsolete: the ticket already exists at the new site, or must arrive under another id.
 func hasArrived(r record.Reader, e *record.Edit) (bool, error) {
 	from, id := desk.ArrivalOrigin(e)
 	if here, err := r.Committed(id); err != nil || here != nil || from == (record.ID{}) {
@@ -31,8 +31,8 @@ func hasArrived(r record.Reader, e *record.Edit) (bool, error) {
 	return id != next || here != nil, err
 }
 
-// isForwardingObsolete reports whether a ticket that was moved points to where it went already, was refused itself, or has not arrived: a recovery may have left its
-// arrival behind, and who pointed there now would keep it from arriving again.
+// isForwardingObsolete reports whether a moved ticket already has its new number, does not exist, or has not arrived. A recovery may
+// have lost its arrival, and recording the number now would keep it from arriving again.
 func isForwardingObsolete(r record.Reader, old *record.State) (bool, error) {
 	if old == nil || len(old.Shown(sitemove.FieldMovedAs)) > 0 {
 		return true, nil
@@ -41,7 +41,8 @@ func isForwardingObsolete(r record.Reader, old *record.State) (bool, error) {
 	return here == nil, err
 }
 
-// MoveTicket sends a ticket to another site. What the mover may do there is for the leader to decide: it knows which sites the device is for.
+// MoveTicket moves a ticket to another site. The leader decides whether that is allowed, because it knows which sites the device
+// serves.
 func MoveTicket(ctx context.Context, d *desk.Desk, actor desk.Actor, id record.ID, site string) (*record.State, error) {
 	const op = "desk.Move"
 	state, err := d.Find(op, id)
@@ -57,17 +58,17 @@ func MoveTicket(ctx context.Context, d *desk.Desk, actor desk.Actor, id record.I
 		return nil, fault.New(fault.Invalid, op, "Name another site to move the ticket to.")
 	}
 	if sitemove.MovedTo(state) == site {
-		return state, nil // asked for again
+		return state, nil // a repeated request
 	}
 	return d.Change(ctx, actor, desk.Intent{Record: id, Action: desk.ActionMove, Mutations: []record.Mutation{{
 		Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.Toward(site),
 	}}})
 }
 
-// carryBytes and carryItems bound what one edit carries over of a long conversation; the rest comes in further edits.
+// maxCopyBytes and maxCopyItems limit how much of a long conversation one edit copies. The rest follows in further edits.
 const (
-	carryBytes = 256 << 10
-	carryItems = 500
+	maxCopyBytes = 256 << 10
+	maxCopyItems = 500
 )
 
 // isPartOfMove reports whether a record was moved to another site or came from one.
@@ -76,10 +77,10 @@ func isPartOfMove(state *record.State) bool {
 	return from != (record.ID{}) || sitemove.MovedTo(state) != ""
 }
 
-// MoveEdits gives what the system has to do next so that a ticket that was moved is whole at its new site, and pointed to from the old one. It follows from
-// committed state alone; asking twice gives the same edits, and the second of each comes to nothing. id is that of the ticket on either side, or of a
-// task or visit for it. late says that whoever held what a recovery of the cluster took back would have brought it again by now.
-func MoveEdits(d *desk.Desk, r record.Reader, id record.ID, late bool) ([]record.Draft, error) {
+// MoveEdits returns the next system edits that complete a moved ticket at its new site and point to it from the old one. They depend
+// only on committed state, so a second call returns the same edits, which then have no effect. id is the ticket at either site, or one
+// of its tasks or visits. recoverySettled is true once devices have had time to bring back what a cluster recovery lost.
+func MoveEdits(d *desk.Desk, r record.Reader, id record.ID, recoverySettled bool) ([]record.Draft, error) {
 	state, err := r.Committed(id)
 	if err != nil || state == nil {
 		return nil, err
@@ -94,14 +95,16 @@ func MoveEdits(d *desk.Desk, r record.Reader, id record.ID, late bool) ([]record
 		if err != nil {
 			return nil, err
 		}
-		if drafts, err = moveEditsFor(d, r, old, id, late, drafts); err != nil {
+		if drafts, err = moveEditsFor(d, r, old, id, recoverySettled, drafts); err != nil {
 			return nil, err
 		}
 	}
-	return moveEditsFor(d, r, state, id, late, drafts)
+	return moveEditsFor(d, r, state, id, recoverySettled, drafts)
 }
 
-func moveEditsFor(d *desk.Desk, r record.Reader, old *record.State, noted record.ID, late bool, drafts []record.Draft) ([]record.Draft, error) {
+// moveEditsFor appends to drafts the next edits for the ticket old, if it was moved. recent is the record whose change prompted the
+// call.
+func moveEditsFor(d *desk.Desk, r record.Reader, old *record.State, recent record.ID, recoverySettled bool, drafts []record.Draft) ([]record.Draft, error) {
 	if old == nil || sitemove.MovedTo(old) == "" || !d.Kinds().Has(old.Kind, trait.Movable) {
 		return drafts, nil
 	}
@@ -119,36 +122,38 @@ func moveEditsFor(d *desk.Desk, r record.Reader, old *record.State, noted record
 			old.Shown(trait.FieldNumber).AsText(),
 			sitemove.MovedTo(old),
 		)
-	case here == nil && (number == "" || late):
-		draft, err := arrival(d, r, old, id)
+	case here == nil && (number == "" || recoverySettled):
+		draft, err := arrivalDraft(d, r, old, id)
 		if err != nil {
 			return nil, err
 		}
 		return append(drafts, draft), nil
-	case here == nil: // it was there once; a recovery took it back, and whoever held it brings it again with all that was done there
+	case here == nil: // a recovery lost its arrival; a device that has it will bring it back with all later work
 		return drafts, nil
 	}
-	if following := carried(old, here, nil); len(following) > 0 {
-		drafts = append(drafts, desk.SystemDraft(here.Space, desk.ActionFollow, onto(here.ID, following)))
+	if following := missingEntries(old, here, nil); len(following) > 0 {
+		drafts = append(drafts, desk.SystemDraft(here.Space, desk.ActionFollow, withRecord(here.ID, following)))
 	}
 	if now := here.Shown(trait.FieldNumber); number == "" && len(now) > 0 {
 		drafts = append(drafts, desk.SystemDraft(old.Space, desk.ActionForward, []record.Mutation{{
 			Op: record.OpSet, Record: old.ID, Field: sitemove.FieldMovedAs, Value: now, Seen: old.SeenIn(sitemove.FieldMovedAs),
 		}}))
 	}
-	along, err := goAlong(d, r, old, here, noted)
+	along, err := moveChildren(d, r, old, here, recent)
 	return append(drafts, along...), err
 }
 
-func onto(id record.ID, mutations []record.Mutation) []record.Mutation {
+// withRecord makes all mutations apply to the record id, in place.
+func withRecord(id record.ID, mutations []record.Mutation) []record.Mutation {
 	for i := range mutations {
 		mutations[i].Record = id
 	}
 	return mutations
 }
 
-// arrival makes the ticket at its new site: every field with its author and time, and the conversation as far as it fits into one edit.
-func arrival(d *desk.Desk, r record.Reader, old *record.State, id record.ID) (record.Draft, error) {
+// arrivalDraft returns the edit that creates a ticket at its new site: every field with its author and time, and as much of the
+// conversation as fits.
+func arrivalDraft(d *desk.Desk, r record.Reader, old *record.State, id record.ID) (record.Draft, error) {
 	mutations := []record.Mutation{{Op: record.OpCreate, Kind: old.Kind, By: old.Created.Author, On: old.Created.When()}}
 	var names []string
 	for name := range old.Fields {
@@ -159,9 +164,9 @@ func arrival(d *desk.Desk, r record.Reader, old *record.State, id record.ID) (re
 	slices.Sort(names)
 	for _, name := range names {
 		field := old.Fields[name]
-		mutations = append(mutations, valuesOf(name, &field)...)
+		mutations = append(mutations, copyField(name, &field)...)
 	}
-	if err := repoint(r, mutations); err != nil {
+	if err := remapTaskReferences(r, mutations); err != nil {
 		return record.Draft{}, err
 	}
 	for _, number := range []string{old.Shown(trait.FieldNumber).AsText(), desk.Provisional(d.Kinds(), old), old.Shown(sitemove.FieldMovedAs).AsText()} {
@@ -170,25 +175,25 @@ func arrival(d *desk.Desk, r record.Reader, old *record.State, id record.ID) (re
 		}
 	}
 	mutations = append(mutations, record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedFrom, Value: sitemove.From(old)})
-	words, err := leftBehind(d, r, old)
+	text, err := arrivalNote(d, r, old)
 	if err != nil {
 		return record.Draft{}, err
 	}
-	if words != "" {
+	if text != "" {
 		mutations = append(mutations, record.Mutation{
 			Op: record.OpAppend, Field: trait.FieldNotes, Item: uuid.NewSHA1(id, []byte("arrival")),
-			Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(words)}),
+			Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(text)}),
 		})
 	}
-	mutations = append(mutations, carried(old, nil, mutations)...)
+	mutations = append(mutations, missingEntries(old, nil, mutations)...)
 	if old.Archived {
 		mutations = append(mutations, record.Mutation{Op: record.OpArchive})
 	}
-	return desk.SystemDraft(record.SiteSpace(sitemove.MovedTo(old)), desk.ActionArrive, onto(id, mutations)), nil
+	return desk.SystemDraft(record.SiteSpace(sitemove.MovedTo(old)), desk.ActionArrive, withRecord(id, mutations)), nil
 }
 
-// valuesOf gives the mutations that make a field what it shows; entries of lists come apart from it.
-func valuesOf(name string, field *record.Field) []record.Mutation {
+// copyField returns the mutations that reproduce a field's displayed value, members or count. List entries are copied separately.
+func copyField(name string, field *record.Field) []record.Mutation {
 	var mutations []record.Mutation
 	op := map[record.Rule]record.Op{
 		record.RuleRegister: record.OpSet, record.RuleUnique: record.OpSet, record.RuleText: record.OpText, record.RuleState: record.OpTransition,
@@ -206,14 +211,15 @@ func valuesOf(name string, field *record.Field) []record.Mutation {
 	return mutations
 }
 
-// carried gives the entries that the new ticket lacks, oldest list first, as many as fit into an edit that holds beside already.
-func carried(old, here *record.State, beside []record.Mutation) []record.Mutation {
+// missingEntries returns the mutations that copy the list entries which here lacks, as many as fit into an edit that already holds
+// beside. here may be nil.
+func missingEntries(old, here *record.State, beside []record.Mutation) []record.Mutation {
 	var names []string
 	for name := range old.Fields {
 		names = append(names, name)
 	}
 	slices.Sort(names)
-	room := carryBytes
+	room := maxCopyBytes
 	for i := range beside {
 		room -= len(beside[i].Value)
 	}
@@ -229,7 +235,7 @@ func carried(old, here *record.State, beside []record.Mutation) []record.Mutatio
 			if known[item.ID] {
 				continue
 			}
-			if room -= len(item.Value); len(mutations) == carryItems || room < 0 && len(beside)+len(mutations) > 0 {
+			if room -= len(item.Value); len(mutations) == maxCopyItems || room < 0 && len(beside)+len(mutations) > 0 {
 				return mutations
 			}
 			mutations = append(mutations, record.Mutation{
@@ -240,22 +246,22 @@ func carried(old, here *record.State, beside []record.Mutation) []record.Mutatio
 	return mutations
 }
 
-// leftBehind says what of a ticket its fields cannot say at the new site: values that somebody else set without seeing the one that is shown, and whom it names
-// that only the old site knows. "" when there is nothing.
-func leftBehind(d *desk.Desk, r record.Reader, old *record.State) (string, error) {
+// arrivalNote describes what a moved ticket's fields cannot show at the new site: conflicting values, and references to records that
+// only the old site has. It returns "" if there are none.
+func arrivalNote(d *desk.Desk, r record.Reader, old *record.State) (string, error) {
 	kind, known := d.Kinds().Kind(old.Kind)
 	if !known {
 		return "", nil
 	}
-	var words strings.Builder
+	var text strings.Builder
 	for _, definition := range kind.Fields {
 		field := old.Fields[definition.Name]
 		for _, other := range field.Conflicts() {
-			shown, _, err := wordOf(d, r, definition, other.Value)
+			shown, _, err := describeValue(d, r, definition, other.Value)
 			if err != nil {
 				return "", err
 			}
-			fmt.Fprintf(&words, "\n- %s: %s (%s)", definition.Label, shown, other.When().Time().Format("2006-01-02 15:04 UTC"))
+			fmt.Fprintf(&text, "\n- %s: %s (%s)", definition.Label, shown, other.When().Time().Format("2006-01-02 15:04 UTC"))
 		}
 		named := make([]record.Value, 0, 1+len(field.Elements))
 		if len(field.Values) > 0 {
@@ -265,23 +271,23 @@ func leftBehind(d *desk.Desk, r record.Reader, old *record.State) (string, error
 			named = append(named, element.Value)
 		}
 		for _, value := range named {
-			title, local, err := wordOf(d, r, definition, value)
+			title, local, err := describeValue(d, r, definition, value)
 			if err != nil {
 				return "", err
 			}
 			if local && definition.Name != task.FieldFor && definition.Name != task.FieldAfter {
-				fmt.Fprintf(&words, "\n- %s: %s, known at %s only", definition.Label, title, old.Space.Site())
+				fmt.Fprintf(&text, "\n- %s: %s, known at %s only", definition.Label, title, old.Space.Site())
 			}
 		}
 	}
-	if words.Len() == 0 {
+	if text.Len() == 0 {
 		return "", nil
 	}
-	return "Beside what the ticket shows, this stood in it at " + old.Space.Site() + ":\n" + words.String(), nil
+	return "Beside what the ticket shows, this stood in it at " + old.Space.Site() + ":\n" + text.String(), nil
 }
 
-// wordOf gives a value in words, and whether it is a record that only a site knows.
-func wordOf(d *desk.Desk, r record.Reader, definition record.Definition, value record.Value) (words string, local bool, err error) {
+// describeValue returns a value as text, and whether it refers to a record that only one site has.
+func describeValue(d *desk.Desk, r record.Reader, definition record.Definition, value record.Value) (text string, local bool, err error) {
 	if definition.Type != record.TypeRef {
 		return cmp.Or(value.AsText(), "(nothing)"), false, nil
 	}

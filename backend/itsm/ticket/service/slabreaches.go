@@ -14,36 +14,37 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// Actions of the system's edits that note what became of a ticket's promises.
+// Actions of the system edits that record SLA breaches.
 const (
-	ActionBreach  = "breach"  // a target ran out
-	ActionRetract = "retract" // it turned out not to have: what somebody did in time came late
+	ActionBreach  = "breach"  // a target was breached
+	ActionRetract = "retract" // it was met after all, by an edit that synced late
 )
 
-// BreachEdits gives the system's edits that note which of a ticket's promises were broken by an instant, and which were not although that is noted: one edit for
-// all of either. next is the next instant at which a running clock runs out; zero: none does. state is the committed one.
+// BreachEdits returns the system edits for a committed ticket at an instant: one that records all new SLA breaches, and one that
+// retracts all that were recorded wrongly. next is when the next running clock expires, or zero.
 func BreachEdits(d *desk.Desk, r record.Reader, state *record.State, now time.Time) (drafts []record.Draft, next time.Time) {
-	broken, kept, next := breachEntries(d, r, state, now)
-	if len(broken) > 0 {
-		drafts = append(drafts, desk.SystemDraft(state.Space, ActionBreach, broken))
+	breached, retracted, next := breachEntries(d, r, state, now)
+	if len(breached) > 0 {
+		drafts = append(drafts, desk.SystemDraft(state.Space, ActionBreach, breached))
 	}
-	if len(kept) > 0 {
-		drafts = append(drafts, desk.SystemDraft(state.Space, ActionRetract, kept))
+	if len(retracted) > 0 {
+		drafts = append(drafts, desk.SystemDraft(state.Space, ActionRetract, retracted))
 	}
 	return drafts, next
 }
 
-// breachEntries gives the entries that a ticket lacks: of promises that were broken, and of those that were kept after all.
-func breachEntries(d *desk.Desk, r record.Reader, state *record.State, now time.Time) (broken, kept []record.Mutation, next time.Time) {
+// breachEntries returns the entries that a ticket lacks: for SLA targets that were breached, and for recorded breaches that did not
+// happen.
+func breachEntries(d *desk.Desk, r record.Reader, state *record.State, now time.Time) (breached, retracted []record.Mutation, next time.Time) {
 	events := slaEvents(d, r, state)
 	if events == nil {
 		return nil, nil, time.Time{}
 	}
 	clocks, err := sla.Deadlines(events, now)
 	if err != nil {
-		return nil, nil, time.Time{} // a target beyond a hundred years is not broken
+		return nil, nil, time.Time{} // a target more than a hundred years away is never breached
 	}
-	noted := ticket.NotedOn(state)
+	recorded := ticket.NotedOn(state)
 	var real []ticket.Breach
 	for i := range clocks {
 		c := &clocks[i]
@@ -53,22 +54,23 @@ func breachEntries(d *desk.Desk, r record.Reader, state *record.State, now time.
 		for _, b := range c.Breaches {
 			breach := ticket.Breach{Metric: string(c.Metric), Party: c.Party, Start: c.Start, Target: b.Target.String(), Policy: b.Policy, When: b.At}
 			real = append(real, breach)
-			if !noted.Stands(breach) {
-				turn := noted.Turn(breach)
-				turn.On = clock.At(b.At) // entries of one edit stand in the order in which the targets ran out
-				broken = append(broken, turn)
+			if !recorded.Stands(breach) {
+				turn := recorded.Turn(breach)
+				turn.On = clock.At(b.At) // the entries of one edit are ordered by the time of the breach
+				breached = append(breached, turn)
 			}
 		}
 	}
-	for _, b := range noted.Standing() {
-		if !slices.ContainsFunc(real, b.Same) && wasUnderTarget(events, b) { // one under an earlier, harder target stays
-			kept = append(kept, noted.Turn(b))
+	for _, b := range recorded.Standing() {
+		if !slices.ContainsFunc(real, b.Same) && wasUnderTarget(events, b) { // a breach of an earlier, stricter target stays
+			retracted = append(retracted, recorded.Turn(b))
 		}
 	}
-	return broken, kept, next
+	return breached, retracted, next
 }
 
-// wasUnderTarget reports whether a noted breach is of a target that the ticket is or was under, so that its clocks tell whether it is true.
+// wasUnderTarget reports whether a recorded breach is of a target that applies or applied to the ticket, so that its clocks can confirm
+// or refute it.
 func wasUnderTarget(events []sla.Event, b ticket.Breach) bool {
 	return slices.ContainsFunc(events, func(e sla.Event) bool {
 		if e.Promise == nil {
@@ -79,8 +81,9 @@ func wasUnderTarget(events []sla.Event, b ticket.Breach) bool {
 	})
 }
 
-// MayNeedBreachEntries reports whether a ticket that was just touched may have something to note that its next clock does not tell of: one that is done, perhaps too
-// late, or one of which something is noted already. What an import brings finished is its source's business, and what it brings late is noted as it comes.
+// MayNeedBreachEntries reports whether a ticket that has just changed may need breach entries that its next due time does not reveal:
+// it is finished, perhaps late, or already has some. Tickets that were imported finished get none, and overdue imported ones get theirs
+// on arrival.
 func MayNeedBreachEntries(d *desk.Desk, state *record.State) bool {
 	if !d.Kinds().Has(state.Kind, trait.Promised) {
 		return false
@@ -92,19 +95,19 @@ func MayNeedBreachEntries(d *desk.Desk, state *record.State) bool {
 	return state.Created.On == 0 && (phase == string(workflow.Resolved) || phase == string(workflow.Closed))
 }
 
-// isBreachEditObsolete reports whether an edit that would note something of promises is not right any more in all that it says. What is left of it is proposed anew.
+// isBreachEditObsolete reports whether any entry of a proposed breach edit is no longer correct. The remaining ones are proposed again.
 func isBreachEditObsolete(d *desk.Desk, r record.Reader, state *record.State, e *record.Edit, received clock.Stamp) bool {
-	broken, kept, _ := breachEntries(d, r, state, min(e.Time, received).Time())
-	owed := broken
+	breached, retracted, _ := breachEntries(d, r, state, min(e.Time, received).Time())
+	pending := breached
 	if e.Action == ActionRetract {
-		owed = kept
+		pending = retracted
 	}
 	return slices.ContainsFunc(e.Mutations, func(m record.Mutation) bool {
-		return !slices.ContainsFunc(owed, func(o record.Mutation) bool { return o.Record == m.Record && o.Item == m.Item })
+		return !slices.ContainsFunc(pending, func(o record.Mutation) bool { return o.Record == m.Record && o.Item == m.Item })
 	})
 }
 
-// withDerivedPriority gives a ticket as it is with the priority that is derived for it: that decides what is promised.
+// withDerivedPriority returns a ticket with the priority that was just derived for it, which determines its SLA targets.
 func withDerivedPriority(state *record.State, derived []record.Mutation) *record.State {
 	for i := range derived {
 		if m := &derived[i]; m.Record == state.ID && m.Field == trait.FieldPriority {

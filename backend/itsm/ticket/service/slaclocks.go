@@ -14,49 +14,50 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// Clocks gives a ticket's service-level clocks at an instant, from the phases, replies and times that the record itself holds.
+// Clocks returns a ticket's SLA clocks at an instant, computed from the phases, replies and times that the record itself holds.
 func Clocks(d *desk.Desk, state *record.State, now time.Time) []sla.Clock {
-	return clocksBy(d, d.Views(), state, now)
+	return clocksFrom(d, d.Views(), state, now)
 }
 
-func clocksBy(d *desk.Desk, r record.Reader, state *record.State, now time.Time) []sla.Clock {
+// clocksFrom is like Clocks, but reads referenced records from r.
+func clocksFrom(d *desk.Desk, r record.Reader, state *record.State, now time.Time) []sla.Clock {
 	events := slaEvents(d, r, state)
 	if events == nil {
 		return nil
 	}
 	clocks, err := sla.Evaluate(events, now)
 	if err != nil {
-		return nil // a target beyond a hundred years: there is nothing to show
+		return nil // a target more than a hundred years away is not shown
 	}
 	return clocks
 }
 
-// NextDue gives when the next clock of a ticket runs out; zero when none runs.
+// NextDue returns when the next SLA clock of a ticket expires, or zero if none is running.
 func NextDue(d *desk.Desk, state *record.State) clock.Stamp {
 	if phase := d.Phase(state.Kind, state.Shown(trait.FieldStatus).AsText()); phase != string(workflow.Open) {
 		return 0
 	}
 	due, err := sla.NextDue(slaEvents(d, d.Views(), state), state.Changed.At.Time())
 	if err != nil || due.IsZero() {
-		return 0 // a target beyond a hundred years: there is nothing to show
+		return 0 // a target more than a hundred years away is not shown
 	}
 	return clock.At(due)
 }
 
-// slaEvents tells a ticket's life as the clocks hear it; nil when nothing was promised.
+// slaEvents returns a ticket's history as input for the SLA clocks, or nil if no SLA applies.
 func slaEvents(d *desk.Desk, r record.Reader, state *record.State) []sla.Event {
 	if !d.Kinds().Has(state.Kind, trait.Promised) || d.Rulebook().Promise == nil || d.IsWorkedOnElsewhere(r, state) {
 		return nil
 	}
-	events, promised := promises(d, r, state)
-	if !promised {
+	events, hasSLA := targetEvents(d, r, state)
+	if !hasSLA {
 		return nil
 	}
-	events = append(events, finishedBefore(d, state)...)
+	events = append(events, importedCompletionEvents(d, state)...)
 	before := workflow.Open
 	for _, item := range state.Fields[trait.FieldPhases].Items {
 		phase := workflow.Phase(item.Value.AsNamed()[trait.ItemText].AsText())
-		for _, what := range happenings(before, phase) {
+		for _, what := range phaseChangeEvents(before, phase) {
 			events = append(events, sla.Event{At: item.When().Time(), Tie: item.Edit.String(), What: what})
 		}
 		before = phase
@@ -64,7 +65,7 @@ func slaEvents(d *desk.Desk, r record.Reader, state *record.State) []sla.Event {
 	if isCancelled(d, state) {
 		markCancelled(events)
 	}
-	return append(events, conversationOf(state)...)
+	return append(events, replyEvents(state)...)
 }
 
 func isCancelled(d *desk.Desk, state *record.State) bool {
@@ -81,12 +82,13 @@ func markCancelled(events []sla.Event) {
 	}
 }
 
-// conversationOf tells who asked and who answered.
-func conversationOf(state *record.State) (events []sla.Event) {
+// replyEvents returns an SLA event for each reply, as a question of the requester or an agent's response. Retracted replies do not
+// count.
+func replyEvents(state *record.State) (events []sla.Event) {
 	replies := state.Fields[trait.FieldReplies].Items
-	unsaid := trait.TakenBack(replies)
+	retracted := trait.TakenBack(replies)
 	for _, item := range replies {
-		if _, doesNotCount := unsaid[item.ID]; doesNotCount || item.Author == (record.ID{}) { // what the system says by itself answers nobody
+		if _, doesNotCount := retracted[item.ID]; doesNotCount || item.Author == (record.ID{}) { // an automatic reply is no response
 			continue
 		}
 		what := sla.Answered
@@ -98,18 +100,18 @@ func conversationOf(state *record.State) (events []sla.Event) {
 	return events
 }
 
-// finishedBefore tells of a ticket that came finished from another tool that it was done, and answered by then: what was said there is seldom known here. Some
-// came without their phases.
-func finishedBefore(d *desk.Desk, state *record.State) []sla.Event {
+// importedCompletionEvents returns the events for a ticket that was imported already finished. It counts as answered by then, because
+// its replies are seldom imported. Some such tickets have no phase entries.
+func importedCompletionEvents(d *desk.Desk, state *record.State) []sla.Event {
 	status := state.Fields[trait.FieldStatus].Values
-	arrived := func(o *record.Origin) bool { return o.Edit == state.Created.Edit || o.On != 0 } // at first, or as an import told later
+	isImported := func(o *record.Origin) bool { return o.Edit == state.Created.Edit || o.On != 0 } // set on creation, or by a later import
 	var done clock.Stamp
 	for _, item := range state.Fields[trait.FieldPhases].Items {
-		if phase := item.Value.AsNamed()[trait.ItemText].AsText(); arrived(&item.Origin) && desk.IsFinalPhaseName(phase) && done == 0 {
+		if phase := item.Value.AsNamed()[trait.ItemText].AsText(); isImported(&item.Origin) && desk.IsFinalPhaseName(phase) && done == 0 {
 			done = item.When()
 		}
 	}
-	if done == 0 && len(status) == 1 && arrived(&status[0].Origin) && desk.IsFinalPhaseName(d.PhaseOf(state)) {
+	if done == 0 && len(status) == 1 && isImported(&status[0].Origin) && desk.IsFinalPhaseName(d.PhaseOf(state)) {
 		done = status[0].When()
 		for _, field := range []string{trait.FieldClosedAt, trait.FieldResolvedAt} {
 			if at := state.Shown(field).AsInstant(); at != 0 {
@@ -120,16 +122,16 @@ func finishedBefore(d *desk.Desk, state *record.State) []sla.Event {
 	if done == 0 {
 		return nil
 	}
-	done = max(done, state.Created.When())       // some sources say that a ticket was done before it was made
-	tie := state.Created.Edit.String() + " done" // after it was created, where both are of one instant
+	done = max(done, state.Created.When())       // some sources say that a ticket was finished before it was created
+	tie := state.Created.Edit.String() + " done" // sorts after the creation if both have the same time
 	if isCancelled(d, state) {
 		return []sla.Event{{At: done.Time(), Tie: tie, What: sla.Done}}
 	}
 	return []sla.Event{{At: done.Time(), Tie: tie, What: sla.Answered}, {At: done.Time(), Tie: tie, What: sla.Done}}
 }
 
-// serviceLevel names the policy that was agreed for the ticket, or else that of its service, or "".
-func serviceLevel(r record.Reader, value func(field string) record.Value) string {
+// slaNameOf returns the name of the SLA that is set on the ticket, or else that of its service, or "".
+func slaNameOf(r record.Reader, value func(field string) record.Value) string {
 	if agreed := value(ticket.FieldAgreedLevel).AsText(); agreed != "" {
 		return agreed
 	}
@@ -144,8 +146,8 @@ func serviceLevel(r record.Reader, value func(field string) record.Value) string
 	return service.Shown(catalog.FieldSLA).AsText()
 }
 
-// happenings tells what a change of phase means to the clocks. A hold ends with its phase, whichever phase follows.
-func happenings(from, to workflow.Phase) (all []sla.Happening) {
+// phaseChangeEvents returns what a change of phase means for the SLA clocks. A hold ends with its phase, whichever phase follows.
+func phaseChangeEvents(from, to workflow.Phase) (all []sla.Happening) {
 	switch {
 	case from != workflow.Paused && to == workflow.Paused:
 		all = append(all, sla.Held)

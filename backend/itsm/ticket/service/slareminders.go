@@ -11,11 +11,11 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// ActionRemind is the action of the system's edits that note the steps to which a ticket's clocks have come.
+// ActionRemind is the action of the system edits that record the reminder steps which a ticket's SLA clocks have reached.
 const ActionRemind = "remind"
 
-// ReminderEdit gives the system's edit that notes the steps to which a ticket's running clocks have come since, each once for a cycle; nil: there are none. next
-// is when the next one comes; zero: none does.
+// ReminderEdit returns the system edit that records the reminder steps which a ticket's running SLA clocks have newly reached, or nil.
+// Each is recorded once for each cycle. next is when the next step is due, or zero.
 func ReminderEdit(d *desk.Desk, r record.Reader, state *record.State, now time.Time) (draft *record.Draft, next time.Time) {
 	events := slaEvents(d, r, state)
 	if events == nil {
@@ -23,7 +23,7 @@ func ReminderEdit(d *desk.Desk, r record.Reader, state *record.State, now time.T
 	}
 	reached, next, err := sla.Reminders(events, now)
 	if err != nil {
-		return nil, time.Time{} // a target beyond a hundred years has no steps
+		return nil, time.Time{} // a target more than a hundred years away has no steps
 	}
 	var fresh []record.Mutation
 	for _, one := range reached {
@@ -41,10 +41,10 @@ func ReminderEdit(d *desk.Desk, r record.Reader, state *record.State, now time.T
 	return &made, next
 }
 
-// isReminderObsolete reports whether an edit would note a step that is noted already, or to which no clock has come after all.
+// isReminderObsolete reports whether an edit would record a step that is already recorded, or that no clock has reached after all.
 func isReminderObsolete(d *desk.Desk, r record.Reader, state *record.State, e *record.Edit, received clock.Stamp) bool {
-	owed, _ := ReminderEdit(d, r, state, min(e.Time, received).Time())
-	return owed == nil || slices.ContainsFunc(e.Mutations, func(m record.Mutation) bool {
-		return !slices.ContainsFunc(owed.Mutations, func(o record.Mutation) bool { return o.Item == m.Item })
+	pending, _ := ReminderEdit(d, r, state, min(e.Time, received).Time())
+	return pending == nil || slices.ContainsFunc(e.Mutations, func(m record.Mutation) bool {
+		return !slices.ContainsFunc(pending.Mutations, func(o record.Mutation) bool { return o.Item == m.Item })
 	})
 }

@@ -11,22 +11,23 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// slaChoice is what a ticket's promise follows from: its service level and its priority.
+// slaChoice determines a ticket's SLA targets: the name of its SLA, and its priority.
 type slaChoice struct{ level, priority string }
 
 func slaChoiceOf(r record.Reader, value func(field string) record.Value) slaChoice {
-	return slaChoice{serviceLevel(r, value), value(trait.FieldPriority).AsText()}
+	return slaChoice{slaNameOf(r, value), value(trait.FieldPriority).AsText()}
 }
 
-// promises tells which promises a ticket was under, one after the other, and who had it; false when there never were any.
-func promises(d *desk.Desk, r record.Reader, state *record.State) (events []sla.Event, promised bool) {
+// targetEvents returns the SLA events that do not come from phases or replies: each set of targets that applied, a response in person,
+// a manual due time, and team and approval periods. It reports false if no SLA ever applied.
+func targetEvents(d *desk.Desk, r record.Reader, state *record.State) (events []sla.Event, hasSLA bool) {
 	former := ticket.TermsOf(state)
-	holds := slaChoiceOf(r, state.Shown)
+	currentChoice := slaChoiceOf(r, state.Shown)
 	from := sla.Event{At: state.Created.When().Time(), Tie: state.Created.Edit.String(), What: sla.Created}
 	add := func(c slaChoice) {
 		from.Promise, from.Policy, from.OnChange = d.Rulebook().Promise(state.Kind, c.level, c.priority)
-		from.Then = promiseAt(d, state, c)
-		promised = promised || from.Promise != nil
+		from.Then = historicTargets(d, state, c)
+		hasSLA = hasSLA || from.Promise != nil
 		events = append(events, from)
 	}
 	for _, terms := range former {
@@ -35,11 +36,11 @@ func promises(d *desk.Desk, r record.Reader, state *record.State) (events []sla.
 			from = sla.Event{At: terms.Until, Tie: terms.Edit, What: sla.Retargeted}
 		}
 	}
-	add(holds)
-	if !promised {
+	add(currentChoice)
+	if !hasSLA {
 		return nil, false
 	}
-	if spokenTo(state) { // after it was made, where both are of one instant
+	if wasAnsweredInPerson(state) { // sorts after the creation, which has the same time
 		events = append(events, sla.Event{At: state.Created.When().Time(), Tie: state.Created.Edit.String() + " spoken", What: sla.Answered})
 	}
 	if due := state.Shown(ticket.FieldDueSet); len(due) > 0 {
@@ -54,18 +55,20 @@ func promises(d *desk.Desk, r record.Reader, state *record.State) (events []sla.
 	return events, true
 }
 
-// inPerson are the channels on which somebody talks with the caller while writing the ticket.
-var inPerson = []string{"phone", "walk_in"}
+// inPersonChannels are the channels on which an agent talks with the requester while entering the ticket.
+var inPersonChannels = []string{"phone", "walk_in"}
 
-// spokenTo reports whether somebody else than the caller wrote the ticket down while they talked: that is an answer.
-func spokenTo(state *record.State) bool {
+// wasAnsweredInPerson reports whether somebody other than the requester entered the ticket while talking with them. That counts as the
+// first response.
+func wasAnsweredInPerson(state *record.State) bool {
 	author := state.Created.Author
 	return state.Created.On == 0 && author != (record.ID{}) && author != state.Shown(trait.FieldCaller).AsRef() &&
-		slices.Contains(inPerson, state.Shown(ticket.FieldChannel).AsText())
+		slices.Contains(inPersonChannels, state.Shown(ticket.FieldChannel).AsText())
 }
 
-// promiseAt gives the promise as it was at an instant. A ticket that was brought from elsewhere was under no earlier version than the one that it came to.
-func promiseAt(d *desk.Desk, state *record.State, c slaChoice) func(time.Time) (*sla.Promise, string) {
+// historicTargets returns a function that looks up the SLA targets in force at an instant. An imported ticket is never under an older
+// version than that of its import.
+func historicTargets(d *desk.Desk, state *record.State, c slaChoice) func(time.Time) (*sla.Promise, string) {
 	rules := d.Rulebook()
 	if rules.At == nil {
 		return nil
@@ -74,18 +77,18 @@ func promiseAt(d *desk.Desk, state *record.State, c slaChoice) func(time.Time) (
 		if came := state.Created.At.Time(); at.Before(came) {
 			at = came
 		}
-		promise, policy, _ := rules.At(at).Promise(state.Kind, c.level, c.priority)
-		return promise, policy
+		targets, policy, _ := rules.At(at).Promise(state.Kind, c.level, c.priority)
+		return targets, policy
 	}
 }
 
-// handlingEvents tells which teams had a ticket from when to when, and when it waited for a decision.
+// handlingEvents returns the SLA events for the periods in which teams had a ticket, and in which it waited for approval.
 func handlingEvents(d *desk.Desk, r record.Reader, state *record.State, former []ticket.Terms) []sla.Event {
 	var events []sla.Event
 	add := func(at time.Time, tie string, what sla.Happening, team record.ID) {
 		event := sla.Event{At: at, Tie: tie, What: what}
 		if team != (record.ID{}) {
-			event.Party, event.Agreed = d.TitleLookup(r)(team), agreedWith(d, r, team)
+			event.Party, event.Agreed = d.TitleLookup(r)(team), agreementMatcher(d, r, team)
 		}
 		events = append(events, event)
 	}
@@ -101,44 +104,45 @@ func handlingEvents(d *desk.Desk, r record.Reader, state *record.State, former [
 	}
 	if team := state.Shown(trait.FieldTeam).AsRef(); team != (record.ID{}) {
 		given := state.Fields[trait.FieldTeam].Values[0]
-		add(given.When().Time(), given.Edit.String()+" to", sla.Handed, team) // after it left the one before
+		add(given.When().Time(), given.Edit.String()+" to", sla.Handed, team) // sorts after it left the previous team
 	}
-	if since := awaitingSince(d, r, state); !since.IsZero() {
+	if since := awaitingApprovalSince(d, r, state); !since.IsZero() {
 		add(since, state.Changed.Edit.String(), sla.Submitted, record.ID{})
 	}
 	return events
 }
 
-// agreedWith tells the agreements that are with a team.
-func agreedWith(d *desk.Desk, r record.Reader, team record.ID) func(*sla.PartyTarget) bool {
+// agreementMatcher returns a function that reports whether an operational level agreement is with a team.
+func agreementMatcher(d *desk.Desk, r record.Reader, team record.ID) func(*sla.PartyTarget) bool {
 	state, err := r.Committed(team)
 	return func(agreement *sla.PartyTarget) bool {
 		return err == nil && d.Refers(state, agreement.File, agreement.Party)
 	}
 }
 
-// awaitingSince gives since when a ticket waits for a decision that is promised; zero: it does not.
-func awaitingSince(d *desk.Desk, r record.Reader, state *record.State) time.Time {
-	promise := promiseOf(d, r, state)
+// awaitingApprovalSince returns since when a ticket has waited for an approval that has an SLA target, or the zero time.
+func awaitingApprovalSince(d *desk.Desk, r record.Reader, state *record.State) time.Time {
+	targets := currentTargets(d, r, state)
 	status := state.Fields[trait.FieldStatus].Values
-	if promise == nil || promise.Approval.IsZero() || len(status) != 1 || status[0].Value.AsText() != promise.Manner.ApprovalState {
+	if targets == nil || targets.Approval.IsZero() || len(status) != 1 || status[0].Value.AsText() != targets.Manner.ApprovalState {
 		return time.Time{}
 	}
 	return status[0].When().Time()
 }
 
-func promiseOf(d *desk.Desk, r record.Reader, state *record.State) *sla.Promise {
+func currentTargets(d *desk.Desk, r record.Reader, state *record.State) *sla.Promise {
 	if d.Rulebook().Promise == nil {
 		return nil
 	}
 	c := slaChoiceOf(r, state.Shown)
-	promise, _, _ := d.Rulebook().Promise(state.Kind, c.level, c.priority)
-	return promise
+	targets, _, _ := d.Rulebook().Promise(state.Kind, c.level, c.priority)
+	return targets
 }
 
-// recordFormerTerms notes what held for a ticket's promises until an edit that changes it. follows are the fields that the edit brings about besides its own.
+// recordFormerTerms records the SLA, priority, team or approval period that applied to a ticket until an edit changed it, so that its
+// clocks can be computed from the record alone.
 func recordFormerTerms(c *desk.EffectContext) []record.Mutation {
-	d, r, e, state, follows := c.Desk, c.Reader, c.Edit, c.State, c.Derived
+	d, r, e, state, consequences := c.Desk, c.Reader, c.Edit, c.State, c.Derived
 	if e.Action == desk.ActionImport || !d.Kinds().Has(state.Kind, trait.Promised) {
 		return nil
 	}
@@ -148,8 +152,8 @@ func recordFormerTerms(c *desk.EffectContext) []record.Mutation {
 	}
 	terms := ticket.Terms{}
 	var derived []record.Pair
-	for i := range follows {
-		if m := &follows[i]; m.Record == state.ID && m.Op == record.OpSet {
+	for i := range consequences {
+		if m := &consequences[i]; m.Record == state.ID && m.Op == record.OpSet {
 			derived = append(derived, record.Pair{Field: m.Field, Value: m.Value})
 		}
 	}
@@ -157,15 +161,15 @@ func recordFormerTerms(c *desk.EffectContext) []record.Mutation {
 	if was != is {
 		terms.Chosen, terms.Level, terms.Priority = true, was.level, was.priority
 	}
-	promise := promiseOf(d, r, before)
-	if team := before.Shown(trait.FieldTeam).AsRef(); promise != nil && len(promise.Agreements) > 0 && team != state.Shown(trait.FieldTeam).AsRef() {
-		agreed := agreedWith(d, r, team)
-		if slices.ContainsFunc(promise.Agreements, func(one sla.PartyTarget) bool { return agreed(&one) }) {
+	targets := currentTargets(d, r, before)
+	if team := before.Shown(trait.FieldTeam).AsRef(); targets != nil && len(targets.Agreements) > 0 && team != state.Shown(trait.FieldTeam).AsRef() {
+		agreed := agreementMatcher(d, r, team)
+		if slices.ContainsFunc(targets.Agreements, func(one sla.PartyTarget) bool { return agreed(&one) }) {
 			terms.Team, terms.TeamSince = team, before.Fields[trait.FieldTeam].Values[0].When().Time()
 		}
 	}
 	if !before.Shown(trait.FieldStatus).Equal(state.Shown(trait.FieldStatus)) {
-		terms.ApprovalSince = awaitingSince(d, r, before)
+		terms.ApprovalSince = awaitingApprovalSince(d, r, before)
 	}
 	if terms.Empty() {
 		return nil

@@ -13,13 +13,13 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// Parts gives the tickets that are part of one, such as those of a major incident, in the order in which they were linked.
+// ChildTickets returns the child tickets of a record, such as a major incident, in the order in which they were linked.
 func Parts(d *desk.Desk, of *record.State) ([]*record.State, error) {
 	links, err := d.Links(of)
 	if err != nil {
 		return nil, err
 	}
-	var parts []*record.State
+	var children []*record.State
 	for _, l := range links {
 		if l.As != link.HasPart {
 			continue
@@ -29,20 +29,21 @@ func Parts(d *desk.Desk, of *record.State) ([]*record.State, error) {
 			return nil, err
 		}
 		if state != nil && !state.Archived && ticket.Is(state.Kind) {
-			parts = append(parts, state)
+			children = append(children, state)
 		}
 	}
-	return parts, nil
+	return children, nil
 }
 
-// PartsAnswer is what all open parts of a ticket are told, and whether that resolves them.
+// ChildReply is a reply to all open child tickets of a ticket, which may also resolve them.
 type PartsAnswer struct {
 	Text    string
-	Resolve string // the resolution code; "": they stay open
-	Itself  bool   // the ticket too whose parts they are
+	Resolve string // the resolution code, or "" to leave them open
+	Itself  bool   // the parent ticket gets it too
 }
 
-// AnswerParts writes to the callers of all open parts of a ticket in one step, and resolves these where the answer says so. With dry nothing is written.
+// ReplyToChildren replies on all open child tickets of a ticket in one batch, and resolves them if the reply says so. With dry, nothing
+// is saved.
 func AnswerParts(ctx context.Context, d *desk.Desk, actor desk.Actor, id record.ID, answer PartsAnswer, dry bool) (*desk.Together, error) {
 	const op = "desk.AnswerParts"
 	parent, err := d.Find(op, id)
@@ -52,27 +53,27 @@ func AnswerParts(ctx context.Context, d *desk.Desk, actor desk.Actor, id record.
 	if answer.Text = strings.TrimSpace(answer.Text); answer.Text == "" {
 		return nil, fault.New(workflow.FieldMissing, op, "Write down what the callers are to hear.")
 	}
-	parts, err := Parts(d, parent)
+	children, err := Parts(d, parent)
 	if err != nil {
 		return nil, err
 	}
 	if answer.Itself {
-		parts = append(parts, parent)
+		children = append(children, parent)
 	}
 	var intents []desk.Intent
-	for _, part := range parts {
-		if !d.IsActive(part) {
+	for _, child := range children {
+		if !d.IsActive(child) {
 			continue
 		}
-		intent := desk.Intent{Record: part.ID, Action: "reply"}
-		if step, resolves := ResolveAsAnswered(d, parent, part, answer); resolves {
+		intent := desk.Intent{Record: child.ID, Action: "reply"}
+		if step, resolves := ResolveAsAnswered(d, parent, child, answer); resolves {
 			intent.Action, intent.Mutations = "resolve", []record.Mutation{step}
 		}
-		said, err := d.NewEntry(part, trait.FieldReplies, answer.Text)
+		entry, err := d.NewEntry(child, trait.FieldReplies, answer.Text)
 		if err != nil {
 			return nil, err
 		}
-		intent.Mutations = append(intent.Mutations, said)
+		intent.Mutations = append(intent.Mutations, entry)
 		intents = append(intents, intent)
 	}
 	if len(intents) == 0 {
@@ -81,16 +82,17 @@ func AnswerParts(ctx context.Context, d *desk.Desk, actor desk.Actor, id record.
 	return d.ChangeTogether(ctx, actor, intents, dry)
 }
 
-// ResolveAsAnswered gives the step that resolves a part as an answer says. One without a service has that of the ticket that it is part of.
-func ResolveAsAnswered(d *desk.Desk, parent, part *record.State, answer PartsAnswer) (record.Mutation, bool) {
-	machine, ok := d.MachineOf(part)
+// ResolveChild returns the transition that resolves a child ticket with a reply's code and text. A child without a service gets its
+// parent's.
+func ResolveAsAnswered(d *desk.Desk, parent, child *record.State, answer PartsAnswer) (record.Mutation, bool) {
+	machine, ok := d.MachineOf(child)
 	if !ok || answer.Resolve == "" {
 		return record.Mutation{}, false
 	}
 	with := []record.Pair{
 		{Field: trait.FieldResolutionCode, Value: record.Text(answer.Resolve)}, {Field: trait.FieldResolutionText, Value: record.Text(answer.Text)},
 	}
-	if service := parent.Shown(trait.FieldService); len(part.Shown(trait.FieldService)) == 0 && len(service) > 0 {
+	if service := parent.Shown(trait.FieldService); len(child.Shown(trait.FieldService)) == 0 && len(service) > 0 {
 		with = append(with, record.Pair{Field: trait.FieldService, Value: service})
 	}
 	for _, state := range machine.States() {

@@ -24,82 +24,84 @@ import (
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
-// watchersMax bounds how many of those who got a mail too follow its ticket.
-const watchersMax = 10
+// maxMailWatchers limits how many other recipients of a mail become watchers of its ticket.
+const maxMailWatchers = 10
 
-// Arrival is a mail whose files are stored.
+// IncomingMail is a received mail whose files are already stored.
 type Arrival struct {
 	*mail.Mail
 	Mailbox  *record.State
 	Site     string
 	Original attachment.File
 	Stored   []attachment.File // one for each of Files
-	Own      []string          // the addresses of all mailboxes, in small letters
+	Own      []string          // the addresses of all mailboxes, in lower case
 	Book     identity.Book
 	Numbered func(number string) *record.State
 	Store    func(file mail.File) (attachment.File, error) // for the files inside an attached mail
 }
 
-// mailRouter finds what one mail becomes.
+// mailRouter decides what one mail becomes: a new ticket, a reply, a note or a rating.
 type mailRouter struct {
 	*Arrival
-	desk       *desk.Desk
-	shelf      *desk.Shelf
-	id         record.ID
-	before     []record.Draft // of people
-	introduced []record.ID
-	err        error
+	desk        *desk.Desk
+	records     *desk.Shelf
+	id          record.ID
+	personEdits []record.Draft // edits of people, which are saved first
+	seenPeople  []record.ID
+	err         error
 }
 
-// ReceiveMail gives the system's edits for a mail. One of them makes its record together with what it becomes, so that neither is ever there without the other.
+// ReceiveMail returns the system edits for a mail. One of them creates the mail's own record together with the ticket or entry that it
+// becomes, so that neither exists without the other.
 func ReceiveMail(d *desk.Desk, a *Arrival) ([]record.Draft, error) {
-	s := &mailRouter{Arrival: a, desk: d, shelf: d.Shelf(), id: connection.MailCalled(a.ID)}
-	if s.shelf.One(s.id) != nil {
-		s.id = furtherCopy(a.ID, a.Mailbox.ID)
+	s := &mailRouter{Arrival: a, desk: d, records: d.Shelf(), id: connection.MailCalled(a.ID)}
+	if s.records.One(s.id) != nil {
+		s.id = furtherCopyID(a.ID, a.Mailbox.ID)
 	}
-	outcome, drafts := s.sort()
-	if err := cmp.Or(s.err, s.shelf.Err()); err != nil {
+	outcome, drafts := s.route()
+	if err := cmp.Or(s.err, s.records.Err()); err != nil {
 		return nil, err
 	}
-	kept := desk.Creation{Kind: connection.KindMail, Site: drafts[0].Space.Site(), Fields: map[string]record.Value{
+	mailRecord := desk.Creation{Kind: connection.KindMail, Site: drafts[0].Space.Site(), Fields: map[string]record.Value{
 		trait.FieldTitle: record.Text(s.title()), connection.FieldConnection: record.Ref(a.Mailbox.ID), connection.FieldSender: record.Text(a.From.Email),
 		connection.FieldMessageID: record.Text(a.ID), connection.FieldOutcome: record.Text(outcome), connection.FieldNoReceipt: record.Flag(a.NoReceipt),
 	}}
 	if outcome != connection.SetAside {
-		kept.Fields[connection.FieldAbout] = record.Ref(drafts[0].Mutations[0].Record)
+		mailRecord.Fields[connection.FieldAbout] = record.Ref(drafts[0].Mutations[0].Record)
 	}
 	if !a.Invitation.From.IsZero() {
-		kept.Fields[trait.FieldStart], kept.Fields[trait.FieldEnd] = record.Instant(clock.At(a.Invitation.From)), record.Instant(clock.At(a.Invitation.To))
+		mailRecord.Fields[trait.FieldStart], mailRecord.Fields[trait.FieldEnd] = record.Instant(clock.At(a.Invitation.From)), record.Instant(clock.At(a.Invitation.To))
 	}
-	both, err := ticketservice.OpeningEdit(d, kept, &ticketservice.Message{ID: s.id, Action: desk.ActionMail, Files: []attachment.File{a.Original}})
+	both, err := ticketservice.OpeningEdit(d, mailRecord, &ticketservice.Message{ID: s.id, Action: desk.ActionMail, Files: []attachment.File{a.Original}})
 	both.Mutations = append(both.Mutations, drafts[0].Mutations...)
 	both.Blobs = attachment.Blobs(both.Mutations)
 	drafts[0] = both
-	return append(s.before, drafts...), err
+	return append(s.personEdits, drafts...), err
 }
 
-func (s *mailRouter) sort() (outcome string, drafts []record.Draft) {
+// route returns the outcome to record for the mail, and the edits that carry it out. There is always at least one draft.
+func (s *mailRouter) route() (outcome string, drafts []record.Draft) {
 	t := s.findThread()
 	machine := slices.ContainsFunc(s.Mailbox.Texts(connection.FieldMachines), func(one string) bool { return strings.EqualFold(one, s.From.Email) })
 	recorded := t.about != nil && slices.ContainsFunc(s.ticketsOfCopies(), func(one *record.State) bool { return one.ID == t.about.ID })
 	switch {
-	case s.looped(), recorded, t.about == nil && s.Reaction && !machine:
+	case s.isLoop(), recorded, t.about == nil && s.Reaction && !machine:
 		return connection.SetAside, []record.Draft{{Space: record.SiteSpace(s.Site)}}
 	case t.about == nil:
-		return connection.Opened, s.opening(t.related)
+		return connection.Opened, s.newTicketDrafts(t.related)
 	case s.Automatic:
-		return connection.Noted, s.automatic(t.about)
+		return connection.Noted, s.automaticMailDrafts(t.about)
 	case s.rating(t) != nil:
 		draft, err := ticketservice.RatingEdit(s.desk, t.about, s.rating(t), s.message(t))
 		s.err = cmp.Or(s.err, err)
 		return connection.Noted, []record.Draft{draft}
 	}
-	// Anybody can write any sender. Only an agent who answers the very mail that went to them is passed on to the requester.
+	// Anybody can forge a sender. An agent's mail is passed on to the requester only if it answers a mail that was sent to that agent.
 	proven := t.answered != nil && s.isAgent(s.From) && t.answered.Ref(connection.FieldRecipient) == s.Book.At(s.From.Email).ID
 	internal := s.isInternal(t, proven)
 	// Internal mail stays a note on a closed ticket too, because the description of a new one would be public.
-	if (t.about.Archived || s.closed(t.about)) && (!internal || s.isRequester(t.about, s.author(t))) {
-		return connection.Opened, s.opening(t.about)
+	if (t.about.Archived || s.isClosed(t.about)) && (!internal || s.isRequester(t.about, s.author(t))) {
+		return connection.Opened, s.newTicketDrafts(t.about)
 	}
 	m := s.message(t)
 	m.Mailed, m.Note = !proven, internal
@@ -121,27 +123,30 @@ func (s *mailRouter) sort() (outcome string, drafts []record.Draft) {
 	return connection.Noted, drafts
 }
 
-func (s *mailRouter) closed(state *record.State) bool {
+func (s *mailRouter) isClosed(state *record.State) bool {
 	return s.desk.PhaseOf(state) == string(workflow.Closed)
 }
 
-func (s *mailRouter) first(drafts []record.Draft, err error) {
-	s.before, s.err = append(s.before, drafts...), cmp.Or(s.err, err)
+// addPersonEdits queues edits of people, and keeps the first error.
+func (s *mailRouter) addPersonEdits(drafts []record.Draft, err error) {
+	s.personEdits, s.err = append(s.personEdits, drafts...), cmp.Or(s.err, err)
 }
 
-func (s *mailRouter) person(who mail.Address) record.ID {
+// personID returns the id of the person with an address, and queues their creation if they are unknown.
+func (s *mailRouter) personID(who mail.Address) record.ID {
 	id, drafts, err := ticketservice.PersonByAddress(s.desk, s.Book, who, desk.ActionMail)
-	if !slices.Contains(s.introduced, id) {
-		s.introduced = append(s.introduced, id)
-		s.first(drafts, err)
+	if !slices.Contains(s.seenPeople, id) {
+		s.seenPeople = append(s.seenPeople, id)
+		s.addPersonEdits(drafts, err)
 	}
 	s.err = cmp.Or(s.err, err)
 	return id
 }
 
+// markBounced records on a person the address whose mail bounced. An empty address clears it.
 func (s *mailRouter) markBounced(person *record.State, address string) {
 	if person != nil {
-		s.first(s.desk.Keeping(desk.Creation{ID: person.ID, Action: desk.ActionMail, Fields: map[string]record.Value{identity.FieldBounced: record.Text(address)}}))
+		s.addPersonEdits(s.desk.Keeping(desk.Creation{ID: person.ID, Action: desk.ActionMail, Fields: map[string]record.Value{identity.FieldBounced: record.Text(address)}}))
 	}
 }
 
@@ -149,13 +154,13 @@ func (s *mailRouter) title() string {
 	return cmp.Or(s.Subject, desk.InLanguage(s.Mailbox, "Mail without a subject", "Mail ohne Betreff"))
 }
 
-// entryOf returns the id of the ticket, reply or note that a received mail becomes.
-func entryOf(received record.ID) record.ID { return uuid.NewSHA1(received, nil) }
+// entryID returns the id of the ticket, reply or note that a received mail becomes.
+func entryID(received record.ID) record.ID { return uuid.NewSHA1(received, nil) }
 
 // message returns the mail as an entry of a thread, or for the zero thread as a description, with its pictures in place.
 // A file that the record has already, such as a logo, is not added again.
 func (s *mailRouter) message(t thread) *ticketservice.Message {
-	m := &ticketservice.Message{ID: entryOf(s.id), Action: desk.ActionMail, From: s.person(s.author(t))}
+	m := &ticketservice.Message{ID: entryID(s.id), Action: desk.ActionMail, From: s.personID(s.author(t))}
 	m.Text, m.Quoted = s.Said(t.about != nil)
 	on := m.ID
 	var there []attachment.File
@@ -178,6 +183,7 @@ func (s *mailRouter) message(t thread) *ticketservice.Message {
 	return m
 }
 
+// attachIfPartial attaches the original to the message of a mail that could not be parsed completely.
 func (s *mailRouter) attachIfPartial(m *ticketservice.Message) {
 	if s.Partial {
 		m.Files = append(m.Files, s.Original)
@@ -186,12 +192,13 @@ func (s *mailRouter) attachIfPartial(m *ticketservice.Message) {
 	}
 }
 
-func (s *mailRouter) opening(related *record.State) []record.Draft {
+// newTicketDrafts returns the edits that create an incident from the mail, linked to related if that is not nil.
+func (s *mailRouter) newTicketDrafts(related *record.State) []record.Draft {
 	var m, remark *ticketservice.Message
 	requester, title := s.requester(), s.title()
 	if forward := s.agentsForward(); forward != nil {
-		m, remark = s.forwardMessages(forward, s.person(s.From))
-		if title = cmp.Or(forward.Subject, title); forward.From.Email != "" && !s.isOwn(forward.From) {
+		m, remark = s.forwardMessages(forward, s.personID(s.From))
+		if title = cmp.Or(forward.Subject, title); forward.From.Email != "" && !s.isMailboxAddress(forward.From) {
 			requester = forward.From
 		}
 	} else {
@@ -199,7 +206,7 @@ func (s *mailRouter) opening(related *record.State) []record.Draft {
 	}
 	c := desk.Creation{Kind: ticket.Incident, Site: s.Site, Elements: map[string][]record.Value{}, Fields: map[string]record.Value{
 		trait.FieldTitle: record.Text(title), trait.FieldDescription: record.Text(cmp.Or(m.Text, markdown.Escape(title))),
-		trait.FieldCaller: record.Ref(s.person(requester)), ticket.FieldChannel: record.Text("email"),
+		trait.FieldCaller: record.Ref(s.personID(requester)), ticket.FieldChannel: record.Text("email"),
 		trait.FieldTeam: s.Mailbox.Shown(trait.FieldTeam),
 	}}
 	linked := map[record.ID]bool{}
@@ -210,25 +217,25 @@ func (s *mailRouter) opening(related *record.State) []record.Draft {
 		}
 	}
 	others := slices.DeleteFunc(s.otherRecipients(), func(one mail.Address) bool { return s.Automatic || one.Email == requester.Email })
-	for _, one := range others[:min(len(others), watchersMax)] {
-		c.Elements[trait.FieldWatchers] = append(c.Elements[trait.FieldWatchers], record.Ref(s.person(one)))
+	for _, one := range others[:min(len(others), maxMailWatchers)] {
+		c.Elements[trait.FieldWatchers] = append(c.Elements[trait.FieldWatchers], record.Ref(s.personID(one)))
 	}
 	draft, err := ticketservice.OpeningEdit(s.desk, c, m)
-	if s.err = cmp.Or(s.err, err); len(others) > watchersMax {
-		words := desk.InLanguage(s.Mailbox, "The mail went to %d others. Only the first %d get replies.", "Die Mail ging an %d weitere. Nur die ersten %d erhalten Antworten.")
-		draft.Mutations = append(draft.Mutations, desk.SystemNote(m.ID, s.id, fmt.Sprintf(words, len(others), watchersMax))...)
+	if s.err = cmp.Or(s.err, err); len(others) > maxMailWatchers {
+		format := desk.InLanguage(s.Mailbox, "The mail went to %d others. Only the first %d get replies.", "Die Mail ging an %d weitere. Nur die ersten %d erhalten Antworten.")
+		draft.Mutations = append(draft.Mutations, desk.SystemNote(m.ID, s.id, fmt.Sprintf(format, len(others), maxMailWatchers))...)
 	}
 	if remark == nil {
 		return []record.Draft{draft}
 	}
-	creditDescription(&draft, s.person(requester))
+	creditDescription(&draft, s.personID(requester))
 	// The remark is an edit of its own, because the requester sees all files of the edit that creates the ticket.
 	note := record.Draft{Space: draft.Space, Action: desk.ActionMail, Mutations: []record.Mutation{ticketservice.MessageEntry(s.desk, m.ID, remark)}}
 	return []record.Draft{draft, remark.Sign(note, m.ID)}
 }
 
-// automatic notes an absence or a bounce, which moves nothing. Of a bounce the assignee is told.
-func (s *mailRouter) automatic(about *record.State) []record.Draft {
+// automaticMailDrafts adds an out-of-office reply or a bounce as a note, without changing the status. A bounce mentions the assignee.
+func (s *mailRouter) automaticMailDrafts(about *record.State) []record.Draft {
 	var lines []string
 	for _, bounce := range s.Bounces {
 		lines = append(lines, Undelivered(s.Mailbox, bounce))
@@ -237,29 +244,29 @@ func (s *mailRouter) automatic(about *record.State) []record.Draft {
 		}
 	}
 	if len(lines) > 0 {
-		return []record.Draft{Warning(about, entryOf(s.id), strings.Join(lines, "\n"))}
+		return []record.Draft{Warning(about, entryID(s.id), strings.Join(lines, "\n"))}
 	}
-	said, below := s.Said(true)
-	text := desk.InLanguage(s.Mailbox, "Automatic mail from ", "Automatische Mail von ") + markdown.Escape(s.From.Email) + ":\n\n" + said
-	return ticketservice.MessageEdits(s.desk, about, &ticketservice.Message{ID: entryOf(s.id), Action: desk.ActionMail, Text: text, Quoted: below, Note: true, Files: s.Stored})
+	body, below := s.Said(true)
+	text := desk.InLanguage(s.Mailbox, "Automatic mail from ", "Automatische Mail von ") + markdown.Escape(s.From.Email) + ":\n\n" + body
+	return ticketservice.MessageEdits(s.desk, about, &ticketservice.Message{ID: entryID(s.id), Action: desk.ActionMail, Text: text, Quoted: below, Note: true, Files: s.Stored})
 }
 
-// Undelivered says in a mailbox's language that a mail did not arrive.
+// BounceNote returns the text, in a mailbox's language, which says that a mail was not delivered.
 func Undelivered(mailbox *record.State, bounce mail.Bounce) string {
-	words := desk.InLanguage(mailbox, "The mail to %s did not arrive: %s", "Die Mail an %s kam nicht an: %s")
-	return markdown.Escape(fmt.Sprintf(words, bounce.Email, cmp.Or(bounce.Diagnosis, bounce.Status)))
+	format := desk.InLanguage(mailbox, "The mail to %s did not arrive: %s", "Die Mail an %s kam nicht an: %s")
+	return markdown.Escape(fmt.Sprintf(format, bounce.Email, cmp.Or(bounce.Diagnosis, bounce.Status)))
 }
 
-// Warning gives the system's note on a record, for its assignee to look at.
+// AssigneeNote returns the system edit that adds a note to a record and mentions its assignee.
 func Warning(about *record.State, item record.ID, text string) record.Draft {
 	return record.Draft{Space: about.Space, Action: desk.ActionMail, Mutations: desk.SystemNote(about.ID, item, text, about.Ref(trait.FieldAssignee))}
 }
 
-// rating gives the mark with which the mail answers a survey; nil for other mail.
+// rating returns the rating with which the mail answers a satisfaction survey, or nil for other mail.
 func (s *mailRouter) rating(t thread) *ticket.Rating {
 	if t.occasion() != notification.Survey || !ticketservice.IsRateable(s.desk, t.about) {
 		return nil
 	}
-	said, _ := s.Said(true)
-	return ticket.RatingIn(markdown.Unescape(said))
+	body, _ := s.Said(true)
+	return ticket.RatingIn(markdown.Unescape(body))
 }

@@ -18,13 +18,13 @@ import (
 	"holdfast/backend/itsm/change"
 )
 
-// nearSteps is how far apart two assets may be in their relations for changes to them to get in each other's way.
-const nearSteps = 2
+// conflictDistance is the largest number of relations between two assets at which changes to them conflict.
+const conflictDistance = 2
 
-// SurroundingsOf gives what a change that is done in a span of time, or later, is held against: the other planned ones, the times for maintenance and the
-// blackouts, and how assets hang together.
+// ScheduleContextOf returns what a change is checked against for schedule conflicts: the other planned changes that end after from, the
+// maintenance windows and blackouts, and the relations between assets.
 func SurroundingsOf(d *desk.Desk, tables *query.Tables, rules *change.Rules, from time.Time) *change.Surroundings {
-	around := &change.Surroundings{Near: impact.MemoizeByID(func(of record.ID) []record.ID { return near(tables, of) })}
+	around := &change.Surroundings{Near: impact.MemoizeByID(func(of record.ID) []record.ID { return relatedItems(tables, of) })}
 	table := tables.For(change.Change)
 	underWay := []string{string(workflow.Open), string(workflow.Paused)}
 	for _, id := range table.Having(map[string][]string{query.FacetPhase: underWay}) {
@@ -37,13 +37,13 @@ func SurroundingsOf(d *desk.Desk, tables *query.Tables, rules *change.Rules, fro
 	return around
 }
 
-// WindowsOf gives the periods of the configuration, in its order, with the assets that they are for.
+// WindowsOf returns the configured maintenance windows and blackouts, in order, each with a test for the assets that it applies to.
 func WindowsOf(d *desk.Desk, tables *query.Tables, rules *change.Rules) (windows []change.Window) {
 	for i := range rules.Periods {
 		period := &rules.Periods[i]
 		window := change.Window{Label: period.Label, Blackout: period.Blackout, Times: period.Times}
 		if !period.ForAll() {
-			window.Fits = impact.MemoizeByID(func(id record.ID) bool { return inPeriod(d, tables, period, id) })
+			window.Fits = impact.MemoizeByID(func(id record.ID) bool { return periodAppliesTo(d, tables, period, id) })
 		}
 		windows = append(windows, window)
 	}
@@ -69,11 +69,11 @@ func PlannedRow(table *query.Table, row *query.Row) change.Planned {
 	return planned
 }
 
-// near gives the assets and services that hang together with one.
-func near(tables *query.Tables, of record.ID) []record.ID {
+// relatedItems returns the assets and services within conflictDistance of one, upstream and downstream.
+func relatedItems(tables *query.Tables, of record.ID) []record.ID {
 	var all []record.ID
 	for _, direction := range []impact.Direction{impact.Breaks, impact.Needs} {
-		graph := impact.Walk([]record.ID{of}, direction, tables.Relations, impact.Limits{Steps: nearSteps, Records: impact.RecordsMax})
+		graph := impact.Walk([]record.ID{of}, direction, tables.Relations, impact.Limits{Steps: conflictDistance, Records: impact.RecordsMax})
 		for _, node := range graph.Nodes {
 			if node.ID != of {
 				all = append(all, node.ID)
@@ -83,8 +83,9 @@ func near(tables *query.Tables, of record.ID) []record.ID {
 	return all
 }
 
-// inPeriod reports whether an asset is one of those that a period is for.
-func inPeriod(d *desk.Desk, tables *query.Tables, period *change.Period, id record.ID) bool {
+// periodAppliesTo reports whether a maintenance window or blackout applies to an asset: by its class, its name, or a service that
+// depends on it.
+func periodAppliesTo(d *desk.Desk, tables *query.Tables, period *change.Period, id record.ID) bool {
 	table := tables.For(asset.Asset)
 	row, listed := table.Row(id)
 	if !listed {
@@ -95,8 +96,8 @@ func inPeriod(d *desk.Desk, tables *query.Tables, period *change.Period, id reco
 			return true
 		}
 	}
-	shelf := d.Shelf()
-	if len(period.Assets) > 0 && d.Refers(shelf.One(id), period.File, period.Assets...) {
+	records := d.Shelf()
+	if len(period.Assets) > 0 && d.Refers(records.One(id), period.File, period.Assets...) {
 		return true
 	}
 	if len(period.Services) == 0 {
@@ -105,6 +106,6 @@ func inPeriod(d *desk.Desk, tables *query.Tables, period *change.Period, id reco
 	graph := impact.Walk([]record.ID{id}, impact.Breaks, tables.Relations, impact.Limits{Steps: impact.DepthMax, Records: impact.RecordsMax})
 	return slices.ContainsFunc(graph.Nodes, func(node impact.Node) bool {
 		service, here := tables.Row(node.ID)
-		return here && service.Kind == catalog.Service && d.Refers(shelf.One(node.ID), period.File, period.Services...)
+		return here && service.Kind == catalog.Service && d.Refers(records.One(node.ID), period.File, period.Services...)
 	})
 }
