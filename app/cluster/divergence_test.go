@@ -9,7 +9,7 @@ import (
 	"holdfast/sync/session"
 )
 
-// TestWhoStandsApartIsToldFromWhoIsLate: nodes that hold other agreed changes never come to hold the same, nodes that are late do.
+// TestDivergedPeersAreDistinguishedFromLaggingOnes relies on lagging nodes making progress, while diverged ones never converge.
 func TestWhoStandsApartIsToldFromWhoIsLate(t *testing.T) {
 	start, other := time.Date(2026, 3, 1, 9, 0, 0, 0, time.UTC), record.DeviceID{1}
 	at := func(commit uint64, chain byte) record.Frontier {

@@ -7,7 +7,8 @@ import (
 	"holdfast/sync/node"
 )
 
-// A node that follows does not say of its neighbours that they do not answer; the leader does, and so does a node of a group that nobody leads.
+// TestOnlyTheLeaderJudgesMemberHealth checks that a follower does not report other followers as unhealthy. The leader does, and so does
+// a node without a leader.
 func TestWhoCanTellThatANodeDoesNotAnswer(t *testing.T) {
 	leads := record.DeviceID{1}
 	for name, c := range map[string]struct {

@@ -40,7 +40,7 @@ func TestADeviceThatWasAwayFor400DaysLosesNothing(t *testing.T) {
 	open := func(folder string) *Program { return openLater(t, folder, &passed) }
 	home, away := t.TempDir(), t.TempDir()
 	p := open(home)
-	defer func() { shutAt(t, p) }()
+	defer func() { closeProgram(t, p) }()
 	if err := p.Prefs().Update(func(s *prefs.Settings) { s.KeepLogDays = 30 }); err != nil {
 		t.Fatal(err)
 	}
@@ -52,7 +52,7 @@ func TestADeviceThatWasAwayFor400DaysLosesNothing(t *testing.T) {
 		t.Fatal(err)
 	}
 	other := open(away)
-	defer func() { shutAt(t, other) }()
+	defer func() { closeProgram(t, other) }()
 	if _, err := other.Join(t.Context(), api.Joining{Invite: invite.Text, Person: "Ben"}); err != nil {
 		t.Fatal(err)
 	}
@@ -68,10 +68,10 @@ func TestADeviceThatWasAwayFor400DaysLosesNothing(t *testing.T) {
 	}
 	waiting := save(other, 300)
 	stood := other.currentSite().store.Frontier(lyon).Commit
-	shutAt(t, other)
+	closeProgram(t, other)
 	save(p, 100)
 	waitCommitted(t, p)
-	shutAt(t, p)
+	closeProgram(t, p)
 
 	passed.Store(int64(400 * 24 * time.Hour))
 	p = open(home)

@@ -7,7 +7,7 @@ import (
 	"syscall"
 )
 
-// allocated gives what a file takes on the disk: holes cost nothing.
+// allocated returns the disk space of a file, not counting holes.
 func allocated(info fs.FileInfo) int64 {
 	if stat, ok := info.Sys().(*syscall.Stat_t); ok {
 		return int64(stat.Blocks) * 512

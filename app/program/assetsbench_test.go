@@ -14,8 +14,8 @@ import (
 	"holdfast/backend/itsm/asset/stocktake"
 )
 
-// drafted gives what makes count records of a kind, for fillWith.
-func drafted(p *Program, creation func(n int) desk.Creation) func(testing.TB, int, int, record.ID) []record.Draft {
+// draftsOfKind returns a generator of records of one kind, for fillWith.
+func draftsOfKind(p *Program, creation func(n int) desk.Creation) func(testing.TB, int, int, record.ID) []record.Draft {
 	return func(b testing.TB, from, count int, _ record.ID) []record.Draft {
 		drafts := make([]record.Draft, count)
 		for i := range drafts {
@@ -28,11 +28,11 @@ func drafted(p *Program, creation func(n int) desk.Creation) func(testing.TB, in
 	}
 }
 
-// timing measures how long a path takes.
-func timing(p *Program, path string) func(*testing.B) {
+// benchmarkPath measures how long a request to a path takes.
+func benchmarkPath(p *Program, path string) func(*testing.B) {
 	return func(b *testing.B) {
 		for b.Loop() {
-			if answer := ask(b, p, http.MethodGet, path, nil); answer.Code != http.StatusOK {
+			if answer := callAPI(b, p, http.MethodGet, path, nil); answer.Code != http.StatusOK {
 				b.Fatalf("%s: %d %s", path, answer.Code, answer.Body)
 			}
 		}
@@ -41,23 +41,23 @@ func timing(p *Program, path string) func(*testing.B) {
 
 // BenchmarkAssets asks for lists, a stock-take of a building with a fiftieth of all devices, and takes in an inventory, with 10,000 assets and with 100,000.
 func BenchmarkAssets(b *testing.B) {
-	p := founded(b, b.TempDir())
-	defer shutAt(b, p)
-	laptops := drafted(p, func(n int) desk.Creation {
+	p := foundSite(b, b.TempDir())
+	defer closeProgram(b, p)
+	laptops := draftsOfKind(p, func(n int) desk.Creation {
 		return desk.Creation{Kind: asset.Asset, Fields: map[string]record.Value{
 			"name": record.Text(fmt.Sprint("nb-", n)), "class": record.Text("laptop"), "serial": record.Text(fmt.Sprint("SN-nb-", n)),
 			"asset_tag": record.Text(fmt.Sprint("A-", n)), "location": record.Text(fmt.Sprintf("Building %02d, room %d", n%50, n%7)),
 		}}
 	})
-	round := asked[api.RecordView](b, p, "POST", "/records/stocktake", fields(stocktake.FieldPlace, "Building 07"))
+	round := callAPIAndDecode[api.RecordView](b, p, "POST", "/records/stocktake", creationBody(stocktake.FieldPlace, "Building 07"))
 	made := 0
 	for _, count := range []int{10_000, 100_000} {
 		fillWith(b, p, made, count-made, laptops)
 		made = count
 		p.site.feed.FlushIndex(b.Context())
-		b.Run(fmt.Sprint(count, "/page"), timing(p, "/records?kind=asset&limit=50&sort=title&filter=class:laptop"))
-		b.Run(fmt.Sprint(count, "/untidy"), timing(p, "/assets/untidy"))
-		b.Run(fmt.Sprint(count, "/stocktake"), timing(p, "/records/"+round.ID+"/stocktake"))
+		b.Run(fmt.Sprint(count, "/page"), benchmarkPath(p, "/records?kind=asset&limit=50&sort=title&filter=class:laptop"))
+		b.Run(fmt.Sprint(count, "/untidy"), benchmarkPath(p, "/assets/untidy"))
+		b.Run(fmt.Sprint(count, "/stocktake"), benchmarkPath(p, "/records/"+round.ID+"/stocktake"))
 		b.Run(fmt.Sprint(count, "/inventory"), func(b *testing.B) {
 			for n := 0; b.Loop(); n++ {
 				told, _ := inventory.Read(inventoryOf(fmt.Sprint("nb-", count-1-n), "Book", "Editor"))
@@ -69,7 +69,7 @@ func BenchmarkAssets(b *testing.B) {
 	}
 }
 
-// inventoryOf is what an agent tells of a laptop with a screen.
+// inventoryOf returns an agent's inventory of a laptop with a monitor.
 func inventoryOf(name, model string, programs ...string) []byte {
 	var software []map[string]string
 	for _, program := range programs {

@@ -9,9 +9,9 @@ import (
 	"holdfast/app/api"
 )
 
-func together(t testing.TB, p *Program, path string, in any) api.ManyChanged {
+func editInBulk(t testing.TB, p *Program, path string, in any) api.ManyChanged {
 	t.Helper()
-	answer := ask(t, p, "POST", path, in)
+	answer := callAPI(t, p, "POST", path, in)
 	var out api.ManyChanged
 	if err := json.Unmarshal(answer.Body.Bytes(), &out); err != nil || answer.Code != 200 {
 		t.Fatalf("%s answered %d: %s", path, answer.Code, answer.Body)
@@ -22,15 +22,15 @@ func together(t testing.TB, p *Program, path string, in any) api.ManyChanged {
 // BenchmarkChangeTogether measures what a person waits for who changes 10,000 tickets at once, against as many changes one by one.
 func BenchmarkChangeTogether(b *testing.B) {
 	const tickets, count, alone = 100_000, 10_000, 200
-	p := founded(b, b.TempDir())
-	defer shutAt(b, p)
-	fillWith(b, p, 0, tickets, written)
+	p := foundSite(b, b.TempDir())
+	defer closeProgram(b, p)
+	fillWith(b, p, 0, tickets, realisticTickets)
 	p.site.feed.FlushIndex(b.Context())
 	chosen := p.site.tables.For("incident").Having(nil)[:count]
 	words := []string{"one", "two", "three", "four", "five", "six", "seven", "eight"}
 	for i := 0; b.Loop(); i++ {
 		start := time.Now()
-		done := together(b, p, "/records/changes", map[string]any{
+		done := editInBulk(b, p, "/records/changes", map[string]any{
 			"records": chosen,
 			"changes": []map[string]any{{"op": "add", "field": "tags", "value": words[i%len(words)]}},
 		})
@@ -40,7 +40,7 @@ func BenchmarkChangeTogether(b *testing.B) {
 		}
 		start = time.Now()
 		for _, made := range slices.Clone(done.Edits[:alone]) {
-			ask(b, p, "POST", "/records/"+made.Record+"/changes", map[string]any{"changes": []map[string]any{{"op": "add", "field": "tags", "value": "alone"}}})
+			callAPI(b, p, "POST", "/records/"+made.Record+"/changes", map[string]any{"changes": []map[string]any{{"op": "add", "field": "tags", "value": "alone"}}})
 		}
 		single := time.Since(start) * count / alone
 		b.ReportMetric(whole.Seconds(), "s/10,000")

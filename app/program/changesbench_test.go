@@ -13,10 +13,10 @@ import (
 
 // BenchmarkChanges asks for what the schedule and the page of a change show, with 5,000 open changes in a year and with ten times as many.
 func BenchmarkChanges(b *testing.B) {
-	p := founded(b, b.TempDir())
-	defer shutAt(b, p)
+	p := foundSite(b, b.TempDir())
+	defer closeProgram(b, p)
 	first := time.Now().UTC().Truncate(time.Hour)
-	changes := drafted(p, func(n int) desk.Creation {
+	changes := draftsOfKind(p, func(n int) desk.Creation {
 		start := clock.At(first.Add(time.Duration(n*7%(365*24)) * time.Hour))
 		return desk.Creation{Kind: "change", Elements: map[string][]record.Value{"assets": {record.Ref(record.ID{1, byte(n % 200)})}}, Fields: map[string]record.Value{
 			"title": record.Text(fmt.Sprint("Change ", n)), "type": record.Text("normal"), "start": record.Instant(start), "end": record.Instant(start.Add(2 * time.Hour)),
@@ -29,8 +29,8 @@ func BenchmarkChanges(b *testing.B) {
 		fillWith(b, p, made, count-made, changes)
 		made = count
 		p.site.feed.CatchUp(b.Context())
-		b.Run(fmt.Sprint(count, "/quarter"), timing(p, "/changes/schedule?by=assets&"+quarter))
-		b.Run(fmt.Sprint(count, "/clashes"), timing(p, "/changes/"+p.site.tables.For("change").Having(nil)[0].String()+"/clashes"))
-		b.Run(fmt.Sprint(count, "/calendar"), timing(p, changeapi.ChangeCalendarPath))
+		b.Run(fmt.Sprint(count, "/quarter"), benchmarkPath(p, "/changes/schedule?by=assets&"+quarter))
+		b.Run(fmt.Sprint(count, "/clashes"), benchmarkPath(p, "/changes/"+p.site.tables.For("change").Having(nil)[0].String()+"/clashes"))
+		b.Run(fmt.Sprint(count, "/calendar"), benchmarkPath(p, changeapi.ChangeCalendarPath))
 	}
 }

@@ -13,7 +13,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// waitForSyncStatus waits until sharing stands as wanted.
+// waitForSyncStatus waits until the sync status satisfies a condition.
 func waitForSyncStatus(t *testing.T, p *Program, condition string, accept func(api.SyncStatus) bool) api.SyncStatus {
 	t.Helper()
 	return waittest.For(t, condition, func() (api.SyncStatus, bool) {
@@ -22,8 +22,8 @@ func waitForSyncStatus(t *testing.T, p *Program, condition string, accept func(a
 	})
 }
 
-// skewed gives what a device says of a clock that does not fit.
-func skewed(status api.SyncStatus) string {
+// clockSkewMessage returns what a device reports about a clock that is off.
+func clockSkewMessage(status api.SyncStatus) string {
 	at := slices.IndexFunc(status.Peers, func(p api.Peer) bool { return p.Error != nil && p.Error.Code == string(fault.ClockSkewed) })
 	if at < 0 {
 		return ""
@@ -31,8 +31,8 @@ func skewed(status api.SyncStatus) string {
 	return status.Peers[at].Error.Sentence
 }
 
-// TestAClockThatIsTenYearsOff sets the clock of a desktop ten years wrong. It saves all the same and says which clocks disagree; once its clock is right,
-// all of its work is shared, with the wrong time marked and cut back.
+// TestAClockThatIsTenYearsOff sets a desktop's clock ten years wrong. It still saves, and reports which clocks disagree. Once the clock
+// is right, all its edits sync, with the wrong times flagged and capped.
 func TestAClockThatIsTenYearsOff(t *testing.T) {
 	for name, off := range map[string]time.Duration{"ahead": 87600 * time.Hour, "behind": -87600 * time.Hour} {
 		t.Run(name, func(t *testing.T) { tenYearsOff(t, off) })
@@ -40,15 +40,15 @@ func TestAClockThatIsTenYearsOff(t *testing.T) {
 }
 
 func tenYearsOff(t *testing.T, off time.Duration) {
-	p := founded(t, t.TempDir())
-	defer shutAt(t, p)
-	clock := &calendar{}
+	p := foundSite(t, t.TempDir())
+	defer closeProgram(t, p)
+	clock := &manualClock{}
 	clock.now.Store(time.Now().UnixMilli())
 	q, err := openWith(t, Config{Data: t.TempDir(), Version: "test", Listen: "127.0.0.1:0", Wall: clock.wall, Log: slog.New(slog.DiscardHandler)})
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer shutAt(t, q)
+	defer closeProgram(t, q)
 	invite, err := p.Services().Sync.Invite(t.Context(), api.InviteWish{Role: "desktop", Hours: 1})
 	if err != nil {
 		t.Fatal(err)
@@ -61,12 +61,12 @@ func tenYearsOff(t *testing.T, off time.Duration) {
 	if err := sharing.Pause(); err != nil {
 		t.Fatal(err)
 	}
-	clock.pass(off)
-	made := reportOnly(t, q)
+	clock.advance(off)
+	made := createTentativeTicket(t, q)
 	if err := sharing.Resume(); err != nil {
 		t.Fatal(err)
 	}
-	said := skewed(waitForSyncStatus(t, q, "a warning about the clock", func(s api.SyncStatus) bool { return skewed(s) != "" }))
+	said := clockSkewMessage(waitForSyncStatus(t, q, "a warning about the clock", func(s api.SyncStatus) bool { return clockSkewMessage(s) != "" }))
 	if !strings.Contains(said, clock.wall().Format("2006")) || !strings.Contains(said, "Set the wrong one right") {
 		t.Errorf("the desktop does not say what is wrong and what to do: %s", said)
 	}
@@ -76,16 +76,16 @@ func tenYearsOff(t *testing.T, off time.Duration) {
 	if err := sharing.Pause(); err != nil {
 		t.Fatal(err)
 	}
-	clock.pass(-off)
+	clock.advance(-off)
 	if err := sharing.Resume(); err != nil {
 		t.Fatal(err)
 	}
 	waitCommitted(t, q)
-	checkShared(t, p, made, off)
+	checkSynced(t, p, made, off)
 }
 
-// reportOnly makes a ticket that nobody agrees on yet.
-func reportOnly(t testing.TB, p *Program) record.ID {
+// createTentativeTicket creates a ticket without waiting for its commit.
+func createTentativeTicket(t testing.TB, p *Program) record.ID {
 	t.Helper()
 	state, err := p.site.desk.Create(t.Context(), p.site.actor(), ticketOf(p))
 	if err != nil {
@@ -94,8 +94,8 @@ func reportOnly(t testing.TB, p *Program) record.ID {
 	return state.ID
 }
 
-// checkShared holds the ticket at the other device against what was typed, and its time against what others can believe.
-func checkShared(t *testing.T, p *Program, made record.ID, off time.Duration) {
+// checkSynced checks the ticket on the other device against what was typed, and that its time is plausible.
+func checkSynced(t *testing.T, p *Program, made record.ID, off time.Duration) {
 	t.Helper()
 	state, err := p.site.store.View(made)
 	if err != nil || state == nil || state.Shown("title").AsText() != secret || state.Shown("number").AsText() == "" {

@@ -16,9 +16,9 @@ func connect(t testing.TB, p *Program, kind string, fields facts) string {
 	t.Helper()
 	fields["title"] = "Northlake IT"
 	fields["trusted_certificate"], _ = remotetest.Certificate()
-	id := asked[api.RecordView](t, p, "POST", "/records/"+kind, facts{"fields": fields}).ID
+	id := callAPIAndDecode[api.RecordView](t, p, "POST", "/records/"+kind, facts{"fields": fields}).ID
 	waitCommitted(t, p)
-	asked[integrationapi.ConnectionSecret](t, p, "POST", "/connections/"+id+"/secret", facts{"secret": remotetest.Password})
+	callAPIAndDecode[integrationapi.ConnectionSecret](t, p, "POST", "/connections/"+id+"/secret", facts{"secret": remotetest.Password})
 	waitCommitted(t, p)
 	return id
 }
@@ -26,11 +26,11 @@ func connect(t testing.TB, p *Program, kind string, fields facts) string {
 func TestANodeThatComesLaterGetsTheSecret(t *testing.T) {
 	first, second, _ := twoNodes(t, func(*Program) []string { return nil })
 	id := connect(t, first, "mailbox", facts{"email": "help@northlake.example"})
-	caughtUp(t, second, first)
-	desktop := joined(t, first, t.TempDir())
-	defer shutAt(t, desktop)
+	waitCaughtUp(t, second, first)
+	desktop := joinDesktop(t, first, t.TempDir())
+	defer closeProgram(t, desktop)
 	third := openAt(t, t.TempDir())
-	defer shutAt(t, third)
+	defer closeProgram(t, third)
 	third.config.Role = Node
 	if _, err := third.Join(t.Context(), api.Joining{Invite: inviteFor(t, first, "node")}); err != nil {
 		t.Fatal(err)
@@ -42,7 +42,7 @@ func TestANodeThatComesLaterGetsTheSecret(t *testing.T) {
 			return secret
 		})
 	}
-	caughtUp(t, desktop, first)
+	waitCaughtUp(t, desktop, first)
 	if _, err := desktop.site.connector.Secret(mailbox); !fault.Is(err, fault.Forbidden) {
 		t.Errorf("a desktop opens it: %v", err)
 	}

@@ -13,31 +13,31 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// spared are the small files that have a spare: their people are told where it was needed.
+// spared are the small files that have a spare copy. Users are told when one was needed.
 var spared = []string{
 	"device/authority", "device/key", "device/membership.json", "device/place.json", "device/vault.json", "store/CURRENT", "store/FORMAT",
 }
 
-// TestAnyDamagedFileOfADataFolderIsMended damages every file of a data folder, one after the other, but for those of the configuration, which have a test of
-// their own. The program starts with the ticket that is there, and goes on.
+// TestAnyDamagedFileOfADataFolderIsRepaired damages each file of a data folder in turn, except those of the configuration, which have
+// their own test. The program must start with its ticket and keep working.
 func TestAnyDamagedFileOfADataFolderIsMended(t *testing.T) {
 	plain := t.TempDir()
-	p := founded(t, plain)
-	made := report(t, p)
+	p := foundSite(t, plain)
+	made := createTicket(t, p)
 	if err := p.prefs.Update(func(s *prefs.Settings) { s.KeepLogDays = 12 }); err != nil {
 		t.Fatal(err)
 	}
 	if err := p.Drafts().Keep(drafts.Draft{Key: "a", Value: []byte(`"x"`)}, drafts.Turn{Page: "page", Number: 1}); err != nil {
 		t.Fatal(err)
 	}
-	shutAt(t, p)
+	closeProgram(t, p)
 	damageEach(t, plain, "", func(cut, how string) {
-		worksOn(t, cut, how, datafolder.Keys{}, made)
+		checkStillWorks(t, cut, how, datafolder.Keys{}, made)
 	})
-	keys := datafolder.Keys{Keyring: &keyring{secrets: map[string]string{}}}
-	locked, _, made := encrypted(t, keys)
+	keys := datafolder.Keys{Keyring: &memoryKeyring{secrets: map[string]string{}}}
+	locked, _, made := foundEncrypted(t, keys)
 	damageEach(t, locked, "device", func(cut, how string) {
-		worksOn(t, cut, how+" of an encrypted folder", keys, made)
+		checkStillWorks(t, cut, how+" of an encrypted folder", keys, made)
 	})
 }
 
@@ -53,7 +53,7 @@ func damageEach(t *testing.T, folder, part string, try func(cut, how string)) {
 			continue
 		}
 		for how, damage := range asPowerCuts {
-			cut := asWritten(t, folder)
+			cut := copyWithTimes(t, folder)
 			if err := damage(filepath.Join(cut, name)); err != nil {
 				t.Fatal(err)
 			}
@@ -62,14 +62,14 @@ func damageEach(t *testing.T, folder, part string, try func(cut, how string)) {
 	}
 }
 
-func worksOn(t *testing.T, folder, how string, keys datafolder.Keys, made record.ID) {
+func checkStillWorks(t *testing.T, folder, how string, keys datafolder.Keys, made record.ID) {
 	t.Helper()
 	p, err := tryOpen(t, folder, keys)
 	if err != nil {
 		t.Errorf("%s: %v", how, err)
 		return
 	}
-	defer shutAt(t, p)
+	defer closeProgram(t, p)
 	if p.site == nil {
 		t.Errorf("%s: the site is gone", how)
 		return
@@ -77,7 +77,7 @@ func worksOn(t *testing.T, folder, how string, keys datafolder.Keys, made record
 	if state, err := p.site.store.View(made); err != nil || state == nil {
 		t.Errorf("%s: the ticket is gone: %v", how, err)
 	}
-	report(t, p)
+	createTicket(t, p)
 	told := slices.ContainsFunc(p.Services().Sync.Status().Notices, func(notice api.Check) bool { return notice.Name == "mended" })
 	name, way, _ := strings.Cut(how, " ")
 	if want := slices.Contains(spared, name) && !strings.HasPrefix(way, "missing"); told != want {

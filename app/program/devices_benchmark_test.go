@@ -11,21 +11,22 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// BenchmarkManyDevices has desktops and their node share this machine's processors: what grows faster than their number shows as more time for each.
+// BenchmarkManyDevices runs desktops and their node on this machine's processors. Work that grows faster than their number shows as
+// more time per device.
 func BenchmarkManyDevices(b *testing.B) {
 	for _, count := range []int{20, 200} {
 		b.Run(fmt.Sprint(count), func(b *testing.B) {
-			node, begun := founded(b, b.TempDir()), time.Now()
+			node, begun := foundSite(b, b.TempDir()), time.Now()
 			desktops := make([]*Program, count)
 			defer func() {
 				var closing sync.WaitGroup
 				for _, p := range append(desktops, node) {
-					closing.Go(func() { shutAt(b, p) })
+					closing.Go(func() { closeProgram(b, p) })
 				}
 				closing.Wait()
 			}()
 			for i := range desktops {
-				desktops[i] = joinedAs(b, node, b.TempDir(), fmt.Sprint("Person ", i))
+				desktops[i] = joinDesktopAs(b, node, b.TempDir(), fmt.Sprint("Person ", i))
 			}
 			everywhere := func(made ...record.ID) {
 				for _, p := range desktops {

@@ -10,8 +10,8 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// typing leaves a text that is not saved, as the interface does when a record's field is edited, and remembers that the record was opened.
-func typing(t *testing.T, p *Program, of record.ID, field, text string) {
+// saveDraftText leaves an unsaved text for a record's field, as the interface does, and notes that the record was opened.
+func saveDraftText(t *testing.T, p *Program, of record.ID, field, text string) {
 	t.Helper()
 	value, err := json.Marshal(map[string]string{"value": text, "before": text})
 	if err == nil {
@@ -25,14 +25,14 @@ func typing(t *testing.T, p *Program, of record.ID, field, text string) {
 	}
 }
 
-// Whoever edits a text has it in the draft, too. What was typed for other fields is nobody else's business.
+// TestErasingAFieldDeletesItsDraft checks that the draft of an erased text goes with it, while the drafts of other fields stay.
 func TestADraftOfWhatWasRemovedForGoodGoesToo(t *testing.T) {
 	folder := t.TempDir()
-	p := founded(t, folder)
-	defer shutAt(t, p)
-	made := report(t, p)
-	typing(t, p, made, "title", "Fussmatte")
-	typing(t, p, made, "description", "It rains.")
+	p := foundSite(t, folder)
+	defer closeProgram(t, p)
+	made := createTicket(t, p)
+	saveDraftText(t, p, made, "title", "Fussmatte")
+	saveDraftText(t, p, made, "description", "It rains.")
 	if _, err := p.site.desk.Redact(t.Context(), p.site.actor(), made, desk.Removal{Field: "title", Why: "It was a secret"}); err != nil {
 		t.Fatal(err)
 	}

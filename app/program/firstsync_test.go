@@ -16,14 +16,14 @@ func BenchmarkFirstSync(b *testing.B) {
 	for name, count := range map[string]int{"10k": 10_000, "100k": 100_000} {
 		b.Run(name, func(b *testing.B) {
 			folder := b.TempDir() // devices join there
-			if err := os.CopyFS(folder, os.DirFS(stocked(b, count))); err != nil {
+			if err := os.CopyFS(folder, os.DirFS(folderWithTickets(b, count))); err != nil {
 				b.Fatal(err)
 			}
 			p := openAt(b, folder)
-			defer shutAt(b, p)
+			defer closeProgram(b, p)
 			for b.Loop() {
 				start := time.Now()
-				other := joined(b, p, b.TempDir())
+				other := joinDesktop(b, p, b.TempDir())
 				listed := func(least int) float64 {
 					waittest.For(b, "the tickets to be listed", func() (any, bool) {
 						listed := other.site.tables.For(ticket.Incident).Len()
@@ -33,18 +33,18 @@ func BenchmarkFirstSync(b *testing.B) {
 				}
 				b.ReportMetric(listed(1), "first-ms")
 				b.ReportMetric(listed(count), "listed-ms")
-				caughtUp(b, other, p)
+				waitCaughtUp(b, other, p)
 				b.ReportMetric(float64(time.Since(start).Milliseconds()), "whole-ms")
-				shutAt(b, other)
+				closeProgram(b, other)
 			}
 		})
 	}
 }
 
-// TestOpenTicketsAreForemost asks which tickets a new device of a site would see first.
+// TestOpenTicketsSyncFirst checks which tickets a new device of a site would receive first.
 func TestOpenTicketsAreForemost(t *testing.T) {
-	p := founded(t, t.TempDir())
-	defer shutAt(t, p)
+	p := foundSite(t, t.TempDir())
+	defer closeProgram(t, p)
 	const count = 300
 	fill(t, p, count)
 	tickets := p.site.tables.For(ticket.Incident)

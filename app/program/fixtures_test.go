@@ -20,10 +20,10 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// ask calls the API of a program and gives the answer.
-func ask(t testing.TB, p *Program, method, path string, in any, headers ...string) *httptest.ResponseRecorder {
+// callAPI sends a request to a program's API and returns the response.
+func callAPI(t testing.TB, p *Program, method, path string, in any, headers ...string) *httptest.ResponseRecorder {
 	t.Helper()
-	listsFollow(t, p)
+	waitForLists(t, p)
 	raw, err := json.Marshal(in)
 	if err != nil {
 		t.Fatal(err)
@@ -38,9 +38,10 @@ func ask(t testing.TB, p *Program, method, path string, in any, headers ...strin
 	return answer
 }
 
-func asked[T any](t testing.TB, p *Program, method, path string, in any) T {
+// callAPIAndDecode sends a request that must succeed, and decodes the response.
+func callAPIAndDecode[T any](t testing.TB, p *Program, method, path string, in any) T {
 	t.Helper()
-	answer := ask(t, p, method, path, in)
+	answer := callAPI(t, p, method, path, in)
 	var value T
 	if answer.Code != http.StatusOK {
 		t.Fatalf("%s %s: %d %s", method, path, answer.Code, answer.Body)
@@ -51,8 +52,8 @@ func asked[T any](t testing.TB, p *Program, method, path string, in any) T {
 	return value
 }
 
-// listsFollow stands for the interface, which asks again once the lists have taken a change in.
-func listsFollow(t testing.TB, p *Program) {
+// waitForLists waits for the lists, as the interface does by reloading after a change event. Benchmarks do not wait.
+func waitForLists(t testing.TB, p *Program) {
 	p.mu.Lock()
 	s := p.site
 	p.mu.Unlock()
@@ -61,15 +62,15 @@ func listsFollow(t testing.TB, p *Program) {
 	}
 }
 
-// calendar is a wall clock that moves only when it is told to.
-type calendar struct{ now atomic.Int64 }
+// manualClock is a wall clock that moves only when it is told to.
+type manualClock struct{ now atomic.Int64 }
 
-func (c *calendar) wall() time.Time { return time.UnixMilli(c.now.Load()).UTC() }
+func (c *manualClock) wall() time.Time { return time.UnixMilli(c.now.Load()).UTC() }
 
-func (c *calendar) pass(d time.Duration) { c.now.Add(d.Milliseconds()) }
+func (c *manualClock) advance(d time.Duration) { c.now.Add(d.Milliseconds()) }
 
-// edited makes one edit of a ticket and waits until it is agreed.
-func edited(t *testing.T, p *Program, id record.ID, mutations ...record.Mutation) {
+// editAndCommit edits a ticket and waits until the edit is committed.
+func editAndCommit(t *testing.T, p *Program, id record.ID, mutations ...record.Mutation) {
 	t.Helper()
 	if _, err := p.site.desk.Change(t.Context(), p.site.actor(), desk.Intent{Record: id, Mutations: mutations}); err != nil {
 		t.Fatal(err)
@@ -77,13 +78,13 @@ func edited(t *testing.T, p *Program, id record.ID, mutations ...record.Mutation
 	waitCommitted(t, p)
 }
 
-// untilListed waits until the lists show what the store has, which they follow by themselves.
-func untilListed(t *testing.T, p *Program) {
+// waitUntilListed waits until the lists show the status of every incident in the store.
+func waitUntilListed(t *testing.T, p *Program) {
 	t.Helper()
-	waittest.True(t, "the list to show the status of every incident", func() bool { return listed(t, p) })
+	waittest.True(t, "the list to show the status of every incident", func() bool { return areListsCurrent(t, p) })
 }
 
-func listed(t *testing.T, p *Program) bool {
+func areListsCurrent(t *testing.T, p *Program) bool {
 	t.Helper()
 	table, all := p.site.tables.For(ticket.Incident), true
 	err := p.site.store.EachView(t.Context(), func(state *record.State) error {
@@ -101,17 +102,17 @@ func listed(t *testing.T, p *Program) bool {
 	return all
 }
 
-// answered gives the status and the body that the API answers with.
-func answered(t *testing.T, p *Program, path string) (int, []byte) {
+// getRaw returns the status and body of a GET request.
+func getRaw(t *testing.T, p *Program, path string) (int, []byte) {
 	t.Helper()
-	listsFollow(t, p)
+	waitForLists(t, p)
 	answer := httptest.NewRecorder()
 	p.Handler().ServeHTTP(answer, httptest.NewRequest(http.MethodGet, api.Base+path, nil))
 	return answer.Code, answer.Body.Bytes()
 }
 
-// fields gives the body that makes a record.
-func fields(pairs ...string) map[string]any {
+// creationBody returns the request body that creates a record from pairs of field and value.
+func creationBody(pairs ...string) map[string]any {
 	values := map[string]any{}
 	for i := 0; i < len(pairs); i += 2 {
 		values[pairs[i]] = pairs[i+1]
@@ -121,14 +122,14 @@ func fields(pairs ...string) map[string]any {
 
 type facts = map[string]any
 
-// shownBy asks once the lists have all that was written.
-func shownBy[T any](t *testing.T, p *Program, path string) T {
+// getWhenListed sends a GET request once the lists show everything that was written.
+func getWhenListed[T any](t *testing.T, p *Program, path string) T {
 	t.Helper()
 	p.site.feed.CatchUp(t.Context())
-	return asked[T](t, p, "GET", path, nil)
+	return callAPIAndDecode[T](t, p, "GET", path, nil)
 }
 
-func saysAll(t *testing.T, text string, wanted ...string) {
+func checkContainsAll(t *testing.T, text string, wanted ...string) {
 	t.Helper()
 	text = strings.Join(strings.Fields(text), " ")
 	for _, words := range wanted {
@@ -138,25 +139,25 @@ func saysAll(t *testing.T, text string, wanted ...string) {
 	}
 }
 
-// dueIn gives how long after its making the list says that a ticket is due; zero while it is not listed.
+// dueIn returns how long after its creation the list shows a ticket as due, or zero while it is not listed.
 func dueIn(p *Program, id record.ID) time.Duration {
 	row, _ := p.site.tables.Row(id)
 	return row.Due.Time().Sub(row.Created.Time()).Round(time.Minute)
 }
 
-// urgent makes the ticket one of the highest priority, whose clocks run by day and night.
-func urgent(t *testing.T, p *Program, id record.ID) {
+// makeUrgent gives a ticket the highest priority, whose SLA clocks run around the clock.
+func makeUrgent(t *testing.T, p *Program, id record.ID) {
 	t.Helper()
-	edited(t, p, id, record.Mutation{Op: record.OpSet, Field: trait.FieldImpact, Value: record.Text("1")},
+	editAndCommit(t, p, id, record.Mutation{Op: record.OpSet, Field: trait.FieldImpact, Value: record.Text("1")},
 		record.Mutation{Op: record.OpSet, Field: trait.FieldUrgency, Value: record.Text("1")})
 	waittest.Equal(t, "the time until the ticket is due", 15*time.Minute, func() time.Duration { return dueIn(p, id) })
 }
 
-// figured gives a figure's total and rows as people read them.
-func figured(t *testing.T, p *Program, question string) string {
+// reportText returns a report's total and rows as people read them.
+func reportText(t *testing.T, p *Program, question string) string {
 	t.Helper()
 	waitCommitted(t, p)
-	report := shownBy[reportingapi.Report](t, p, "/reports/"+question)
+	report := getWhenListed[reportingapi.Report](t, p, "/reports/"+question)
 	said := "|" + report.Text + "|"
 	for _, row := range report.Rows {
 		said += row.Label + " " + row.Text + "|"

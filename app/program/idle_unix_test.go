@@ -24,15 +24,15 @@ func BenchmarkIdle(b *testing.B) {
 	if err != nil {
 		b.Fatal(err)
 	}
-	defer shutAt(b, node)
+	defer closeProgram(b, node)
 	if _, err := node.Found(b.Context(), api.FirstSite{Name: "Lyon office", Code: "LYO"}); err != nil {
 		b.Fatal(err)
 	}
-	desktop := joined(b, node, b.TempDir())
-	defer shutAt(b, desktop)
+	desktop := joinDesktop(b, node, b.TempDir())
+	defer closeProgram(b, desktop)
 	fill(b, desktop, 1000)
 	for _, p := range []*Program{node, desktop} {
-		upToDate(b, p)
+		waitUpToDate(b, p)
 		p.site.feed.FlushIndex(b.Context())
 	}
 	for b.Loop() {
@@ -42,8 +42,8 @@ func BenchmarkIdle(b *testing.B) {
 	}
 }
 
-// upToDate waits until sharing says so.
-func upToDate(b testing.TB, p *Program) {
+// waitUpToDate waits until the sync status is up to date.
+func waitUpToDate(b testing.TB, p *Program) {
 	b.Helper()
 	changes, done := p.site.cluster.Syncer().Changes()
 	defer done()

@@ -9,38 +9,38 @@ import (
 	"holdfast/backend/core/waittest"
 )
 
-// BenchmarkImport measures a file of 20,000 tickets of the real shape brought into a new site as a person does it: the file handed over, checked, then carried
-// out; and from there until all of it is agreed.
+// BenchmarkImport measures importing 20,000 realistic tickets into a new site as a user does it (upload, check, run), and the time
+// until all are committed.
 func BenchmarkImport(b *testing.B) {
 	const count = 20_000
-	file := exported(b, count)
+	file := ticketsAsJSONLines(b, count)
 	for b.Loop() {
-		p := founded(b, b.TempDir())
+		p := foundSite(b, b.TempDir())
 		start := time.Now()
-		imported(b, p, file, count)
+		runImport(b, p, file, count)
 		done := time.Since(start)
 		waitCommitted(b, p)
 		b.ReportMetric(count/done.Seconds(), "tickets/s")
 		b.ReportMetric(count/time.Since(start).Seconds(), "agreed/s")
-		shutAt(b, p)
+		closeProgram(b, p)
 	}
 }
 
 // BenchmarkCreateWhileImporting measures what a person waits for to have a ticket saved while an import runs.
 func BenchmarkCreateWhileImporting(b *testing.B) {
 	const count = 20_000
-	file := exported(b, count)
+	file := ticketsAsJSONLines(b, count)
 	for b.Loop() {
-		p := founded(b, b.TempDir())
+		p := foundSite(b, b.TempDir())
 		imports := p.Services().Exchange
-		id := begun(b, imports, file)
+		id := prepareImport(b, imports, file)
 		if err := imports.Run(b.Context(), id); err != nil {
 			b.Fatal(err)
 		}
 		var waits []time.Duration
 		for running := true; running; {
 			start := time.Now()
-			reportOnly(b, p)
+			createTentativeTicket(b, p)
 			waits = append(waits, time.Since(start))
 			x, err := imports.Import(id)
 			if err != nil {
@@ -52,25 +52,25 @@ func BenchmarkCreateWhileImporting(b *testing.B) {
 		slices.Sort(waits)
 		b.ReportMetric(float64(waits[len(waits)/2].Microseconds())/1000, "p50-ms")
 		b.ReportMetric(float64(waits[len(waits)*99/100].Microseconds())/1000, "p99-ms")
-		shutAt(b, p)
+		closeProgram(b, p)
 	}
 }
 
-// imported brings a file of JSON Lines in, and checks that so many tickets came of it.
-func imported(b testing.TB, p *Program, file []byte, count int) {
+// runImport imports a JSON Lines file and checks how many tickets it created.
+func runImport(b testing.TB, p *Program, file []byte, count int) {
 	b.Helper()
 	imports := p.Services().Exchange
-	id := begun(b, imports, file)
+	id := prepareImport(b, imports, file)
 	if err := imports.Run(b.Context(), id); err != nil {
 		b.Fatal(err)
 	}
-	if result := came(b, imports, id, "done").Result; result.Create["incident"] != count {
+	if result := waitForImportState(b, imports, id, "done").Result; result.Create["incident"] != count {
 		b.Fatalf("%d tickets were imported, want %d", result.Create["incident"], count)
 	}
 }
 
-// begun hands a file of JSON Lines over and has it checked.
-func begun(b testing.TB, imports api.Exchange, file []byte) (id string) {
+// prepareImport uploads a JSON Lines file and has it checked.
+func prepareImport(b testing.TB, imports api.Exchange, file []byte) (id string) {
 	b.Helper()
 	x, err := imports.Begin(b.Context(), api.ImportWish{As: api.ImportAuto, Name: "tickets", Size: int64(len(file))})
 	if err != nil {
@@ -86,12 +86,12 @@ func begun(b testing.TB, imports api.Exchange, file []byte) (id string) {
 	if err := imports.Plan(b.Context(), x.ID, "", api.ImportCorrections{}); err != nil {
 		b.Fatal(err)
 	}
-	came(b, imports, x.ID, "planned")
+	waitForImportState(b, imports, x.ID, "planned")
 	return x.ID
 }
 
-// came waits until an import is in a state.
-func came(b testing.TB, imports api.Exchange, id, state string) api.Import {
+// waitForImportState waits until an import reaches a state.
+func waitForImportState(b testing.TB, imports api.Exchange, id, state string) api.Import {
 	b.Helper()
 	for {
 		x, err := imports.Import(id)
@@ -108,12 +108,12 @@ func came(b testing.TB, imports api.Exchange, id, state string) api.Import {
 	}
 }
 
-// BenchmarkLookAtOverdue measures the look that a leader takes every minute at the tickets that are overdue, where nothing changed since the last one.
+// BenchmarkLookAtOverdue measures the leader's check of overdue tickets, which runs every minute, when nothing has changed.
 func BenchmarkLookAtOverdue(b *testing.B) {
 	const count = 20_000
-	p := founded(b, b.TempDir())
-	defer shutAt(b, p)
-	imported(b, p, exported(b, count), count)
+	p := foundSite(b, b.TempDir())
+	defer closeProgram(b, p)
+	runImport(b, p, ticketsAsJSONLines(b, count), count)
 	waitCommitted(b, p)
 	waittest.Equal(b, "the number of listed tickets", count, p.site.tables.For("incident").Len)
 	for range 2 { // what was proposed at first is looked at once more

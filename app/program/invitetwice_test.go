@@ -17,11 +17,10 @@ import (
 	"holdfast/sync/enrol"
 )
 
-// twoNodes makes a cluster of two nodes; the second has a copy of the first one's list of invites, as one that was put back from an image of the first one's
-// disk has.
+// twoNodes creates a cluster of two nodes. The second has a copy of the first one's invite ledger, as if restored from its disk image.
 func twoNodes(t *testing.T, invites func(first *Program) []string) (first, second *Program, made []string) {
 	t.Helper()
-	home, other := quietly(t.TempDir()), quietly(t.TempDir())
+	home, other := silentConfig(t.TempDir()), silentConfig(t.TempDir())
 	home.Role, other.Role = Node, Node
 	open := func(c Config) *Program {
 		p, err := openWith(t, c)
@@ -42,7 +41,7 @@ func twoNodes(t *testing.T, invites func(first *Program) []string) (first, secon
 		return members, err == nil && len(members.Members) == 2 && members.Members[0].Voter && members.Members[1].Voter
 	})
 	made = invites(first)
-	shutAt(t, second)
+	closeProgram(t, second)
 	raw, err := os.ReadFile(first.folder.Path("device", "invites"))
 	if err == nil {
 		err = os.WriteFile(second.folder.Path("device", "invites"), raw, 0o600)
@@ -62,8 +61,8 @@ func TestTwoNodesAreOfferedTheSameInvite(t *testing.T) {
 		}
 		return made
 	})
-	defer shutAt(t, first)
-	defer shutAt(t, second)
+	defer closeProgram(t, first)
+	defer closeProgram(t, second)
 	waittest.For(t, "the second node to know a leader", func() (any, bool) {
 		leader := second.site.cluster.Node().Leader()
 		return leader, !leader.Leader.IsZero()
@@ -83,7 +82,7 @@ func TestTwoNodesAreOfferedTheSameInvite(t *testing.T) {
 				t.Fatal(err)
 			}
 			desktop := openAt(t, t.TempDir())
-			defer shutAt(t, desktop)
+			defer closeProgram(t, desktop)
 			joining.Go(func() { _, failed[at] = desktop.Join(t.Context(), api.Joining{Invite: here, Person: "Ben"}) })
 		}
 		joining.Wait()
@@ -107,10 +106,10 @@ func TestTwoNodesAreOfferedTheSameInvite(t *testing.T) {
 	}
 }
 
-// A device that tries again while nobody could agree to its first attempt is not told that somebody else used its invite.
+// A device that retries while its first attempt is undecided is not told that somebody else used its invite.
 func TestAnInviteThatIsUndecidedIsNotUsed(t *testing.T) {
-	p := founded(t, t.TempDir())
-	defer shutAt(t, p)
+	p := foundSite(t, t.TempDir())
+	defer closeProgram(t, p)
 	device, invite := record.DeviceID{7}, identity.InviteRecord(enrol.InviteID{7})
 	nobody, end := context.WithCancel(t.Context())
 	end()

@@ -16,7 +16,7 @@ func TestASiteBeginsInTheLanguageOfWhoStartsIt(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		defer shutAt(t, p)
+		defer closeProgram(t, p)
 		if _, err := p.Found(t.Context(), api.FirstSite{Name: "Köln", Code: "CGN", Person: "Ana", Sample: true, Language: language, BerlinCalendar: true}); err != nil {
 			t.Fatal(err)
 		}

@@ -17,17 +17,17 @@ const (
 	memoryTickets  = 100_000
 )
 
-// Scenario 31, by memory: what the Go side of a desktop takes with a few tickets, and what 8,000 more add, leads to what it takes with 100,000.
+// Scenario 31, memory: the Go side's use with a few tickets, and what 8,000 more add, is extrapolated to 100,000.
 func TestWhatATicketTakesInMemory(t *testing.T) {
 	const few, more = 2_000, 8_000
 	folder := t.TempDir()
-	shutAt(t, founded(t, folder))
+	closeProgram(t, foundSite(t, folder))
 	var taken []int64
 	for i, count := range []int{few, more} {
 		p := openAt(t, folder)
-		fillWith(t, p, i*few, count, written)
+		fillWith(t, p, i*few, count, realisticTickets)
 		p.site.feed.FlushIndex(t.Context())
-		shutAt(t, p)
+		closeProgram(t, p)
 		taken = append(taken, leastMemory(t, folder))
 	}
 	each := (taken[1] - taken[0]) / more
@@ -44,7 +44,7 @@ func TestWhatATicketTakesInMemory(t *testing.T) {
 	}
 }
 
-// leastMemory gives what a program takes that has opened a folder and does nothing else: just after the start its database may be joining tables.
+// leastMemory returns the lowest memory use of an idle program. Right after the start its database may be compacting.
 func leastMemory(t *testing.T, folder string) int64 {
 	t.Helper()
 	least := int64(math.MaxInt64)
@@ -54,11 +54,11 @@ func leastMemory(t *testing.T, folder string) int64 {
 	return least
 }
 
-// openMemory gives what the Go side of a program takes once it has opened a folder, without what it used meanwhile.
+// openMemory returns the Go side's memory use after opening a folder, without garbage.
 func openMemory(t *testing.T, folder string) int64 {
 	t.Helper()
 	p := openAt(t, folder)
-	defer shutAt(t, p)
+	defer closeProgram(t, p)
 	p.site.feed.FlushIndex(t.Context())
 	for range 2 { // what a pool holds goes with the second
 		runtime.GC()

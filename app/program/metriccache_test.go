@@ -15,16 +15,16 @@ import (
 )
 
 func broughtIn(t testing.TB, p *Program, file string) {
-	running := begun(t, p.Services().Exchange, []byte(file))
+	running := prepareImport(t, p.Services().Exchange, []byte(file))
 	if err := p.Services().Exchange.Run(t.Context(), running); err != nil {
 		t.Fatal(err)
 	}
-	came(t, p.Services().Exchange, running, "done")
+	waitForImportState(t, p.Services().Exchange, running, "done")
 	waitCommitted(t, p)
 }
 
-// threeYears gives a table of tickets as another tool would write it.
-func threeYears(count int) string {
+// threeYearsOfTickets returns a table of tickets as another tool would export it.
+func threeYearsOfTickets(count int) string {
 	random, lines := rand.New(rand.NewPCG(3, 3)), []string{"Number,Title,Status,Created,Resolved at,Team,Priority,Caller"}
 	for i := range count {
 		opened := time.Now().Add(-time.Duration(24+random.IntN(3*365*24)) * time.Hour)
@@ -39,31 +39,31 @@ func threeYears(count int) string {
 
 func TestFiguresOfTheFileAreThoseMadeAnew(t *testing.T) {
 	folder := t.TempDir()
-	p := founded(t, folder)
-	broughtIn(t, p, threeYears(2000))
-	want := figured(t, p, "resolution?by=team")
-	reportOnly(t, p)
+	p := foundSite(t, folder)
+	broughtIn(t, p, threeYearsOfTickets(2000))
+	want := reportText(t, p, "resolution?by=team")
+	createTentativeTicket(t, p)
 	for _, damaged := range []bool{false, true} {
-		shutAt(t, p)
+		closeProgram(t, p)
 		if _, err := os.Stat(p.folder.Path(metricCacheFile)); err != nil || damaged && os.Truncate(p.folder.Path(metricCacheFile), 999) != nil {
 			t.Fatal(err)
 		}
 		p = openAt(t, folder)
-		saysAll(t, figured(t, p, "resolution?by=team")+figured(t, p, "backlog"), want+"|41|")
+		checkContainsAll(t, reportText(t, p, "resolution?by=team")+reportText(t, p, "backlog"), want+"|41|")
 	}
-	shutAt(t, p)
+	closeProgram(t, p)
 }
 
 // BenchmarkDashboards asks for all tiles of each at once, as a window does, beside 100,000 tickets of three years.
 func BenchmarkDashboards(b *testing.B) {
-	p := founded(b, b.TempDir())
-	defer shutAt(b, p)
-	broughtIn(b, p, threeYears(100_000))
+	p := foundSite(b, b.TempDir())
+	defer closeProgram(b, p)
+	broughtIn(b, p, threeYearsOfTickets(100_000))
 	for _, name := range []string{"first", "after a start"} {
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {
 				p.site.services.Tally = p.site.newMetricCache()
-				asked[reportingapi.Report](b, p, "GET", "/reports/created", nil)
+				callAPIAndDecode[reportingapi.Report](b, p, "GET", "/reports/created", nil)
 			}
 		})
 	}
@@ -78,7 +78,7 @@ func BenchmarkDashboards(b *testing.B) {
 							if f, _ := metrics.Standard().Called(tile.Figure); !f.Ahead() {
 								question.Set("period", period)
 							}
-							ask(b, p, "GET", "/reports/"+tile.Figure+"?"+question.Encode(), nil)
+							callAPI(b, p, "GET", "/reports/"+tile.Figure+"?"+question.Encode(), nil)
 						})
 					}
 					tiles.Wait()

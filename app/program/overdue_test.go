@@ -7,10 +7,10 @@ import (
 	"holdfast/app/scheduler"
 )
 
-// lookOverdue has the leader look at what is overdue, twice, as a tick and a new leadership would.
-func lookOverdue(t *testing.T, p *Program) {
+// runBreachJob runs the SLA breach job twice, as a tick and a leadership change would.
+func runBreachJob(t *testing.T, p *Program) {
 	t.Helper()
-	followed(t, p) // the lists say what is due
+	waitForFeed(t, p) // the lists say what is due
 	for range 2 {
 		if err := p.RunJob(t.Context(), "sla-breaches"); err != nil {
 			t.Fatal(err)
@@ -19,21 +19,21 @@ func lookOverdue(t *testing.T, p *Program) {
 	waitCommitted(t, p)
 }
 
-// What a leader has looked at need not be looked at again only because the program was started anew.
+// A restart does not make the leader recheck overdue tickets.
 func TestAStartKnowsWhatIsOverdue(t *testing.T) {
 	const count = 300
 	folder := t.TempDir()
-	p := founded(t, folder)
-	imported(t, p, exported(t, count), count)
+	p := foundSite(t, folder)
+	runImport(t, p, ticketsAsJSONLines(t, count), count)
 	waitCommitted(t, p)
-	untilListed(t, p)
-	lookOverdue(t, p)
-	untilListed(t, p)
-	lookOverdue(t, p)
+	waitUntilListed(t, p)
+	runBreachJob(t, p)
+	waitUntilListed(t, p)
+	runBreachJob(t, p)
 	known, _ := p.site.overdue.Snapshot()
-	shutAt(t, p)
+	closeProgram(t, p)
 	p = openAt(t, folder)
-	defer shutAt(t, p)
+	defer closeProgram(t, p)
 	found, told := p.site.overdue.Snapshot()
 	for !told { // the leader is looking
 		time.Sleep(time.Millisecond)

@@ -10,7 +10,7 @@ import (
 	"holdfast/backend/core/waittest"
 )
 
-// breakTables damages a closed folder's database so that it has to be begun anew.
+// breakTables damages a closed folder's database so that it must be rebuilt.
 func breakTables(t *testing.T, folder string) {
 	t.Helper()
 	tables, err := filepath.Glob(filepath.Join(folder, "store", "db", "*", "*.sst"))
@@ -32,30 +32,30 @@ func breakTables(t *testing.T, folder string) {
 }
 
 func TestARebuiltDatabaseLeavesAnOfflineTechnicianTheirRole(t *testing.T) {
-	p := founded(t, t.TempDir())
+	p := foundSite(t, t.TempDir())
 	folder := t.TempDir()
-	laptop := joined(t, p, folder)
-	caughtUp(t, laptop, p)
+	laptop := joinDesktop(t, p, folder)
+	waitCaughtUp(t, laptop, p)
 	waittest.For(t, "the technician's own record to arrive", func() (any, bool) {
 		state, err := laptop.site.store.View(laptop.site.actor().Person)
 		return state, err == nil && state != nil
 	})
-	reportOnly(t, laptop)
-	shutAt(t, laptop)
-	shutAt(t, p)
+	createTentativeTicket(t, laptop)
+	closeProgram(t, laptop)
+	closeProgram(t, p)
 	breakTables(t, folder)
 
 	laptop = openAt(t, folder)
-	defer shutAt(t, laptop)
+	defer closeProgram(t, laptop)
 	if state, err := laptop.site.store.View(laptop.site.actor().Person); err != nil || state != nil {
 		t.Fatalf("the database still knows the person: %v", err)
 	}
-	reportOnly(t, laptop)
+	createTentativeTicket(t, laptop)
 	may, err := laptop.site.desk.May(laptop.site.actor().Person, []string{"ticket.create", "device.revoke"})
 	if err != nil || !may["ticket.create"] || may["device.revoke"] {
 		t.Errorf("a technician may %v: %v", may, err)
 	}
-	if me := asked[api.Me](t, laptop, http.MethodGet, "/me", nil); me.Person.Title != "Ben" {
+	if me := callAPIAndDecode[api.Me](t, laptop, http.MethodGet, "/me", nil); me.Person.Title != "Ben" {
 		t.Errorf("whoever works here is called %q", me.Person.Title)
 	}
 }

@@ -7,10 +7,10 @@ import (
 	"holdfast/app/scheduler"
 )
 
-// An import of a million tickets must not lie in memory while the group agrees on them.
+// TestPacedStoreWaitsForCommits ensures that an import of a million tickets does not pile up in memory while they are committed.
 func TestWhoeverWritesMuchWaitsForTheGroup(t *testing.T) {
-	p := founded(t, t.TempDir())
-	defer shutAt(t, p)
+	p := foundSite(t, t.TempDir())
+	defer closeProgram(t, p)
 	writer := &scheduler.PacedStore{Store: p.site.store, Patience: time.Minute}
 	if _, err := writer.Append(t.Context(), ticketDrafts(t, 0, 500, p.site.actor().Person)...); err != nil {
 		t.Fatal(err)
@@ -21,11 +21,11 @@ func TestWhoeverWritesMuchWaitsForTheGroup(t *testing.T) {
 }
 
 func TestWhoeverWritesMuchGoesOnWhereNobodyAgrees(t *testing.T) {
-	founder := founded(t, t.TempDir())
-	p := joined(t, founder, t.TempDir())
-	defer shutAt(t, p)
+	founder := foundSite(t, t.TempDir())
+	p := joinDesktop(t, founder, t.TempDir())
+	defer closeProgram(t, p)
 	waitCommitted(t, p)
-	shutAt(t, founder)
+	closeProgram(t, founder)
 	writer := &scheduler.PacedStore{Store: p.site.store, Patience: 10 * time.Millisecond}
 	person := p.site.actor().Person
 	if _, err := writer.Append(t.Context(), ticketDrafts(t, 0, 10, person)...); err != nil {

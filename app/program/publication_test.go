@@ -13,8 +13,8 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// write changes one file of p's draft by adding a text at its end.
-func write(t *testing.T, p *Program, name, text string) {
+// appendToDraftFile appends text to one file of p's draft.
+func appendToDraftFile(t *testing.T, p *Program, name, text string) {
 	t.Helper()
 	config := p.Services().Config
 	file, err := config.File(t.Context(), name, "")
@@ -39,8 +39,8 @@ func publish(t *testing.T, p *Program) api.Publication {
 	return publication
 }
 
-// promote makes the person of other an administrator, and waits until other knows.
-func promote(t *testing.T, p, other *Program) {
+// makeAdministrator makes the person of other an administrator, and waits until other knows.
+func makeAdministrator(t *testing.T, p, other *Program) {
 	t.Helper()
 	person := other.site.actor().Person
 	waittest.True(t, "the person to reach the first device", func() bool { return known(p, person) })
@@ -66,17 +66,17 @@ const (
 	runbook  = "\nAsk the pilot first.\n"
 )
 
-// A publication moves two branches of the repository. The program may be killed between the two; then the draft would show what others published as changes of
-// its own, for ever.
+// A publication moves two branches, and the program may be killed in between. The draft must not then show what others published as its
+// own changes.
 func TestAStopBetweenTwoBranchesLeavesADraftThatFollows(t *testing.T) {
 	folder := t.TempDir()
-	p := founded(t, folder)
+	p := foundSite(t, folder)
 	repository := p.site.config.Repository()
 	before, err := repository.Head(config.Draft)
 	if err != nil {
 		t.Fatal(err)
 	}
-	write(t, p, "runbooks/site-cut-off.md", runbook)
+	appendToDraftFile(t, p, "runbooks/site-cut-off.md", runbook)
 	publish(t, p)
 	waittest.For(t, "the draft to follow the publication", func() (any, bool) {
 		draft, err := repository.Head(config.Draft)
@@ -85,9 +85,9 @@ func TestAStopBetweenTwoBranchesLeavesADraftThatFollows(t *testing.T) {
 	if err := repository.SetHead(config.Draft, before); err != nil {
 		t.Fatal(err)
 	}
-	shutAt(t, p)
+	closeProgram(t, p)
 	p = openAt(t, folder)
-	defer shutAt(t, p)
+	defer closeProgram(t, p)
 	status, err := p.Services().Config.Status(t.Context())
 	if err != nil || status.Draft.Changed != 0 {
 		t.Errorf("the draft changes %d files: %v", status.Draft.Changed, err)
@@ -95,19 +95,19 @@ func TestAStopBetweenTwoBranchesLeavesADraftThatFollows(t *testing.T) {
 }
 
 func TestPublicationsThatMeetAreMerged(t *testing.T) {
-	p := founded(t, t.TempDir())
-	defer shutAt(t, p)
-	other := joined(t, p, t.TempDir())
-	defer shutAt(t, other)
-	promote(t, p, other)
+	p := foundSite(t, t.TempDir())
+	defer closeProgram(t, p)
+	other := joinDesktop(t, p, t.TempDir())
+	defer closeProgram(t, other)
+	makeAdministrator(t, p, other)
 	if err := other.Services().Sync.Pause(); err != nil {
 		t.Fatal(err)
 	}
-	write(t, other, "runbooks/site-cut-off.md", runbook)
+	appendToDraftFile(t, other, "runbooks/site-cut-off.md", runbook)
 	if got := publish(t, other).State; got != "waiting" {
 		t.Errorf("offline, the publication is %s, want waiting", got)
 	}
-	write(t, p, "categories.yaml", category)
+	appendToDraftFile(t, p, "categories.yaml", category)
 	if got := publish(t, p).State; got != "published" {
 		t.Errorf("the publication is %s, want published", got)
 	}
@@ -135,20 +135,20 @@ func TestPublicationsThatMeetAreMerged(t *testing.T) {
 	}
 }
 
-// Whoever publishes twice before anybody decides does not meet themselves as somebody else, whether others publish meanwhile or not.
+// Publishing twice before either is decided causes no conflict with oneself, whether or not others publish meanwhile.
 func TestSeveralPublicationsThatWait(t *testing.T) {
 	for name, other := range map[string]string{"nobody else publishes": "", "somebody publishes meanwhile": category} {
 		t.Run(name, func(t *testing.T) {
-			p := founded(t, t.TempDir())
-			defer shutAt(t, p)
-			away := joined(t, p, t.TempDir())
-			defer shutAt(t, away)
-			promote(t, p, away)
+			p := foundSite(t, t.TempDir())
+			defer closeProgram(t, p)
+			away := joinDesktop(t, p, t.TempDir())
+			defer closeProgram(t, away)
+			makeAdministrator(t, p, away)
 			if err := away.Services().Sync.Pause(); err != nil {
 				t.Fatal(err)
 			}
 			for _, line := range []string{"First.\n", "Second.\n"} {
-				write(t, away, "runbooks/site-cut-off.md", line)
+				appendToDraftFile(t, away, "runbooks/site-cut-off.md", line)
 				if got := publish(t, away).State; got != "waiting" {
 					t.Errorf("offline, the publication is %s, want waiting", got)
 				}
@@ -157,7 +157,7 @@ func TestSeveralPublicationsThatWait(t *testing.T) {
 				t.Errorf("what waits and is published once more is %s, want waiting", got)
 			}
 			if other != "" {
-				write(t, p, "categories.yaml", other)
+				appendToDraftFile(t, p, "categories.yaml", other)
 				publish(t, p)
 			}
 			if err := away.Services().Sync.Resume(); err != nil {
@@ -177,11 +177,11 @@ func TestSeveralPublicationsThatWait(t *testing.T) {
 }
 
 func TestTechniciansKeepADraftButDoNotPublish(t *testing.T) {
-	p := founded(t, t.TempDir())
-	defer shutAt(t, p)
-	other := joined(t, p, t.TempDir())
-	defer shutAt(t, other)
-	write(t, other, "categories.yaml", category)
+	p := foundSite(t, t.TempDir())
+	defer closeProgram(t, p)
+	other := joinDesktop(t, p, t.TempDir())
+	defer closeProgram(t, other)
+	appendToDraftFile(t, other, "categories.yaml", category)
 	_, err := other.Services().Config.Publish(t.Context(), "Mine")
 	if !fault.Is(err, fault.Forbidden) {
 		t.Errorf("got %v, want %s", err, fault.Forbidden)
@@ -193,8 +193,8 @@ func TestTechniciansKeepADraftButDoNotPublish(t *testing.T) {
 }
 
 func TestWhatDoesNotValidateIsNotPublished(t *testing.T) {
-	p := founded(t, t.TempDir())
-	defer shutAt(t, p)
+	p := foundSite(t, t.TempDir())
+	defer closeProgram(t, p)
 	config := p.Services().Config
 	file, err := config.File(t.Context(), "roles.yaml", "")
 	if err != nil {
@@ -214,9 +214,9 @@ func TestWhatDoesNotValidateIsNotPublished(t *testing.T) {
 }
 
 func TestPublishedCategoriesAreOffered(t *testing.T) {
-	p := founded(t, t.TempDir())
-	defer shutAt(t, p)
-	write(t, p, "categories.yaml", category)
+	p := foundSite(t, t.TempDir())
+	defer closeProgram(t, p)
+	appendToDraftFile(t, p, "categories.yaml", category)
 	if got := publish(t, p).State; got != "published" {
 		t.Fatalf("the publication is %s", got)
 	}
@@ -229,16 +229,17 @@ func TestPublishedCategoriesAreOffered(t *testing.T) {
 	}
 }
 
-// twoPublish has two desktops publish other lines for one place from the same version, the second one offline. It gives what each offered.
-func twoPublish(t *testing.T, p, other *Program, name string) (first, second api.Publication) {
+// publishConflicting makes two desktops publish different lines at the same place from the same version, the second one offline. It
+// returns both publications.
+func publishConflicting(t *testing.T, p, other *Program, name string) (first, second api.Publication) {
 	t.Helper()
-	promote(t, p, other)
+	makeAdministrator(t, p, other)
 	if err := other.Services().Sync.Pause(); err != nil {
 		t.Fatal(err)
 	}
-	write(t, other, name, "\nBen: ask the pilot first.\n")
+	appendToDraftFile(t, other, name, "\nBen: ask the pilot first.\n")
 	second = publish(t, other)
-	write(t, p, name, "\nAna: ask the tower first.\n")
+	appendToDraftFile(t, p, name, "\nAna: ask the tower first.\n")
 	first = publish(t, p)
 	if first.State != "published" || second.State != "waiting" {
 		t.Fatalf("the publications are %s and %s", first.State, second.State)
@@ -251,15 +252,15 @@ func twoPublish(t *testing.T, p, other *Program, name string) (first, second api
 	return first, second
 }
 
-// Scenario 29: two publish from one base. One swap happens; the other one is told that the branch moved, sees the difference, and settles it. Both histories
-// are on all devices.
+// Scenario 29: two devices publish from one base. One swap succeeds; the other device is told that the branch moved, sees the
+// difference and resolves it. Both histories reach all devices.
 func TestOfTwoPublicationsFromOneBaseOneSucceeds(t *testing.T) {
 	const name = "runbooks/site-cut-off.md"
-	p := founded(t, t.TempDir())
-	defer shutAt(t, p)
-	other := joined(t, p, t.TempDir())
-	defer shutAt(t, other)
-	first, second := twoPublish(t, p, other, name)
+	p := foundSite(t, t.TempDir())
+	defer closeProgram(t, p)
+	other := joinDesktop(t, p, t.TempDir())
+	defer closeProgram(t, other)
+	first, second := publishConflicting(t, p, other, name)
 	again := publish(t, other)
 	if again.State != "conflict" || len(again.Conflicts) != 1 || again.Conflicts[0] != name {
 		t.Fatalf("the one that was overtaken is told %+v", again)
@@ -275,7 +276,7 @@ func TestOfTwoPublicationsFromOneBaseOneSucceeds(t *testing.T) {
 	if !strings.Contains(said, "-Ana: ask the tower first.") || !strings.Contains(said, "+Ben: ask the pilot first.") {
 		t.Errorf("the difference is\n%s", said)
 	}
-	write(t, other, name, "\nAna: ask the tower first.\n")
+	appendToDraftFile(t, other, name, "\nAna: ask the tower first.\n")
 	last := publish(t, other)
 	if last.State != "published" && last.State != "merged" {
 		t.Fatalf("settled, it is %+v", last)
@@ -299,13 +300,13 @@ func TestOfTwoPublicationsFromOneBaseOneSucceeds(t *testing.T) {
 // Scenario 30: a runbook that two desktops edited offline is merged on a third one. The merge has both as parents, and all end on it.
 func TestAThirdDesktopMergesWhatTwoWrote(t *testing.T) {
 	const name = "runbooks/site-cut-off.md"
-	p := founded(t, t.TempDir())
-	defer shutAt(t, p)
-	other, third := joined(t, p, t.TempDir()), joined(t, p, t.TempDir())
-	defer shutAt(t, other)
-	defer shutAt(t, third)
-	promote(t, p, third)
-	first, second := twoPublish(t, p, other, name)
+	p := foundSite(t, t.TempDir())
+	defer closeProgram(t, p)
+	other, third := joinDesktop(t, p, t.TempDir()), joinDesktop(t, p, t.TempDir())
+	defer closeProgram(t, other)
+	defer closeProgram(t, third)
+	makeAdministrator(t, p, third)
+	first, second := publishConflicting(t, p, other, name)
 	waittest.For(t, "the second publication to arrive", func() (error, bool) {
 		_, err := third.site.config.Repository().Version(config.Hash(second.Commit))
 		return err, err == nil
@@ -315,7 +316,7 @@ func TestAThirdDesktopMergesWhatTwoWrote(t *testing.T) {
 	if err != nil || merged.State != "conflict" || len(merged.Conflicts) != 1 {
 		t.Fatalf("merging gives %+v, %v", merged, err)
 	}
-	write(t, third, name, "\nBen: ask the pilot first.\n")
+	appendToDraftFile(t, third, name, "\nBen: ask the pilot first.\n")
 	last := publish(t, third)
 	if last.State != "published" {
 		t.Fatalf("the merge is %+v", last)
@@ -329,10 +330,11 @@ func TestAThirdDesktopMergesWhatTwoWrote(t *testing.T) {
 	}
 }
 
-// Whoever saw no such file must not write over one that is there: somebody else made it meanwhile, or it could not be read.
+// TestCreatingADraftFileDoesNotOverwriteOne checks that an author who saw no such file cannot overwrite one that somebody created
+// meanwhile, or that could not be read.
 func TestAFileOfTheDraftIsNotWrittenOverUnseen(t *testing.T) {
-	p := founded(t, t.TempDir())
-	defer shutAt(t, p)
+	p := foundSite(t, t.TempDir())
+	defer closeProgram(t, p)
 	config := p.Services().Config
 	const name = "runbooks/new.md"
 	first, err := config.Edit(t.Context(), name, "---\ntitle: New\n---\n\nFirst.\n", "")

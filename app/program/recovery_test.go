@@ -19,26 +19,27 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// crashes copies a data folder as a crash would leave it at each step of a recovery.
-type crashes struct {
+// crashCopies copies a data folder as a crash would leave it at each step of a recovery.
+type crashCopies struct {
 	t       *testing.T
 	folder  string
 	folders map[string]string // by step
 }
 
-func newCrashes(t *testing.T, folder string) *crashes {
+func newCrashes(t *testing.T, folder string) *crashCopies {
 	t.Helper()
-	return &crashes{t, folder, map[string]string{}}
+	return &crashCopies{t, folder, map[string]string{}}
 }
 
-func (c *crashes) at(step string) {
+func (c *crashCopies) at(step string) {
 	c.t.Helper()
 	to := filepath.Join(c.t.TempDir(), "data")
 	copyFolder(c.t, c.folder, to)
 	c.folders[step] = to
 }
 
-// copyFolder copies what is on the disk, again where a file went meanwhile: the database tidies up by itself, and a crash is of one instant.
+// copyFolder copies a folder, starting again if a file disappears meanwhile, because the database compacts by itself and a crash is one
+// instant.
 func copyFolder(t *testing.T, from, to string) {
 	t.Helper()
 	err := copyOnce(from, to)
@@ -76,41 +77,42 @@ func copyOnce(from, to string) error {
 	})
 }
 
-// burnt is a site whose every node is lost but for what is in folder: an agreed ticket, and one that nobody has agreed to.
-func burnt(t *testing.T) (folder, key string, agreed, waiting record.ID) {
+// siteWithLostNodes returns the only surviving folder of a site whose nodes are all lost. It holds one committed and one tentative
+// ticket.
+func siteWithLostNodes(t *testing.T) (folder, key string, agreed, waiting record.ID) {
 	t.Helper()
 	home := t.TempDir()
-	p := founded(t, home)
+	p := foundSite(t, home)
 	key, err := p.Services().Sync.RecoveryKey(t.Context(), false)
 	if err != nil {
 		t.Fatal(err)
 	}
-	agreed = report(t, p)
+	agreed = createTicket(t, p)
 	folder = t.TempDir()
-	desktop := joined(t, p, folder)
+	desktop := joinDesktop(t, p, folder)
 	waitForRecord(t, desktop, agreed)
 	waitCommitted(t, desktop)
-	shutAt(t, p)
-	waiting = reportOnly(t, desktop)
-	shutAt(t, desktop)
+	closeProgram(t, p)
+	waiting = createTentativeTicket(t, desktop)
+	closeProgram(t, desktop)
 	return folder, key, agreed, waiting
 }
 
-func quietly(folder string) Config {
+func silentConfig(folder string) Config {
 	return Config{Data: folder, Version: "test", Listen: "127.0.0.1:0", Log: slog.New(slog.DiscardHandler)}
 }
 
-// goesOn opens a recovered folder and checks that it decides, in a later generation, and holds everything.
-func goesOn(t *testing.T, folder string, ids ...record.ID) {
+// checkRecovered opens a recovered folder and checks that it decides edits in a later generation and holds everything.
+func checkRecovered(t *testing.T, folder string, ids ...record.ID) {
 	t.Helper()
-	p, err := openWith(t, quietly(folder))
+	p, err := openWith(t, silentConfig(folder))
 	if err != nil {
 		t.Error(err)
 		return
 	}
-	defer shutAt(t, p)
+	defer closeProgram(t, p)
 	waitCommitted(t, p)
-	report(t, p)
+	createTicket(t, p)
 	for _, id := range ids {
 		if state, err := p.site.store.Committed(id); err != nil || state == nil || state.Shown("number").AsText() == "" {
 			t.Errorf("the ticket %s is not agreed after the recovery: %v", id, err)
@@ -125,11 +127,11 @@ func goesOn(t *testing.T, folder string, ids ...record.ID) {
 }
 
 func TestARecoveryThatCrashesAtAnyStepIsRunAgain(t *testing.T) {
-	folder, key, agreed, waiting := burnt(t)
+	folder, key, agreed, waiting := siteWithLostNodes(t)
 	before := filepath.Join(t.TempDir(), "data")
 	copyFolder(t, folder, before)
 	stops := newCrashes(t, folder)
-	config := ForRecovery(quietly(folder))
+	config := ForRecovery(silentConfig(folder))
 	config.AfterStep = stops.at
 	if _, err := recovery.Recover(t.Context(), config, recovery.RecoverOptions{Key: key}); err != nil {
 		t.Fatal(err)
@@ -137,27 +139,27 @@ func TestARecoveryThatCrashesAtAnyStepIsRunAgain(t *testing.T) {
 	if len(stops.folders) != 5 {
 		t.Fatalf("the recovery reached %d steps", len(stops.folders))
 	}
-	goesOn(t, folder, agreed, waiting)
+	checkRecovered(t, folder, agreed, waiting)
 	for step, at := range stops.folders {
 		t.Run(step, func(t *testing.T) {
 			// Somebody may start Holdfast before they think of running the recovery again: nothing is lost by that.
-			if p, err := openWith(t, quietly(at)); err != nil {
+			if p, err := openWith(t, silentConfig(at)); err != nil {
 				t.Errorf("started in between: %v", err)
 			} else {
 				if !seen(p, agreed) || !seen(p, waiting) {
 					t.Error("started in between, a ticket is missing")
 				}
-				shutAt(t, p)
+				closeProgram(t, p)
 			}
-			if _, err := recovery.Recover(t.Context(), ForRecovery(quietly(at)), recovery.RecoverOptions{Key: key}); err != nil {
+			if _, err := recovery.Recover(t.Context(), ForRecovery(silentConfig(at)), recovery.RecoverOptions{Key: key}); err != nil {
 				t.Fatal(err)
 			}
-			goesOn(t, at, agreed, waiting)
+			checkRecovered(t, at, agreed, waiting)
 		})
 	}
 	cancelled := 0
 	for n := int64(1); ; n++ {
-		_, err := recovery.Recover(newCountdown(t, n), ForRecovery(quietly(before)), recovery.RecoverOptions{Key: key})
+		_, err := recovery.Recover(newCountdown(t, n), ForRecovery(silentConfig(before)), recovery.RecoverOptions{Key: key})
 		if err == nil {
 			break
 		}
@@ -167,7 +169,7 @@ func TestARecoveryThatCrashesAtAnyStepIsRunAgain(t *testing.T) {
 	if cancelled == 0 {
 		t.Error("it was never cancelled")
 	}
-	goesOn(t, before, agreed, waiting)
+	checkRecovered(t, before, agreed, waiting)
 }
 
 // countdown is a context that is cancelled once it has been asked so many times.
@@ -193,15 +195,15 @@ func (c *countdown) Err() error {
 	return c.Context.Err()
 }
 
-// backedUp makes a site with a backup of all that it holds.
-func backedUp(t *testing.T) (p *Program, file, key string, id record.ID) {
+// siteWithBackup creates a site and a backup of everything that it holds.
+func siteWithBackup(t *testing.T) (p *Program, file, key string, id record.ID) {
 	t.Helper()
-	p = founded(t, t.TempDir())
+	p = foundSite(t, t.TempDir())
 	key, err := p.Services().Sync.RecoveryKey(t.Context(), false)
 	if err != nil {
 		t.Fatal(err)
 	}
-	id = report(t, p)
+	id = createTicket(t, p)
 	file = filepath.Join(t.TempDir(), "monday.age")
 	if _, err := p.Services().Sync.Backup(t.Context(), file); err != nil {
 		t.Fatal(err)
@@ -210,41 +212,41 @@ func backedUp(t *testing.T) (p *Program, file, key string, id record.ID) {
 }
 
 func TestARestoreThatCrashesAtAnyStepIsRunAgain(t *testing.T) {
-	p, file, key, id := backedUp(t)
-	shutAt(t, p)
+	p, file, key, id := siteWithBackup(t)
+	closeProgram(t, p)
 	folder := filepath.Join(t.TempDir(), "new")
 	stops := newCrashes(t, folder)
-	config := ForRecovery(quietly(folder))
+	config := ForRecovery(silentConfig(folder))
 	config.AfterStep = stops.at
 	if _, err := recovery.Restore(t.Context(), config, recovery.RestoreOptions{File: file, Key: key}); err != nil {
 		t.Fatal(err)
 	}
-	goesOn(t, folder, id)
+	checkRecovered(t, folder, id)
 	if len(stops.folders) != 10 {
 		t.Fatalf("the restore reached %d steps", len(stops.folders))
 	}
 	for step, at := range stops.folders {
 		t.Run(step, func(t *testing.T) {
-			if p, err := openWith(t, quietly(at)); !fault.Is(err, fault.Conflict) || !strings.Contains(fault.SentenceOf(err), "holdfast restore") {
+			if p, err := openWith(t, silentConfig(at)); !fault.Is(err, fault.Conflict) || !strings.Contains(fault.SentenceOf(err), "holdfast restore") {
 				if err == nil {
-					shutAt(t, p)
+					closeProgram(t, p)
 				}
 				t.Errorf("half a restore is opened: %v", err)
 			}
-			if _, err := recovery.Restore(t.Context(), ForRecovery(quietly(at)), recovery.RestoreOptions{File: file, Key: key}); err != nil {
+			if _, err := recovery.Restore(t.Context(), ForRecovery(silentConfig(at)), recovery.RestoreOptions{File: file, Key: key}); err != nil {
 				t.Fatal(err)
 			}
-			goesOn(t, at, id)
+			checkRecovered(t, at, id)
 		})
 	}
-	if _, err := recovery.Restore(t.Context(), ForRecovery(quietly(folder)), recovery.RestoreOptions{File: file, Key: key}); !fault.Is(err, fault.Conflict) {
+	if _, err := recovery.Restore(t.Context(), ForRecovery(silentConfig(folder)), recovery.RestoreOptions{File: file, Key: key}); !fault.Is(err, fault.Conflict) {
 		t.Errorf("a folder in use is restored over: %v", err)
 	}
 }
 
 func TestABackupThatIsBrokenOffIsMadeAgain(t *testing.T) {
-	p, _, key, id := backedUp(t)
-	defer shutAt(t, p)
+	p, _, key, id := siteWithBackup(t)
+	defer closeProgram(t, p)
 	file := filepath.Join(t.TempDir(), "tuesday.age")
 	broken := 0
 	var made api.Backup
@@ -275,19 +277,19 @@ func TestABackupThatIsBrokenOffIsMadeAgain(t *testing.T) {
 		t.Error("the trial restore is left")
 	}
 	folder := filepath.Join(t.TempDir(), "new")
-	if _, err := recovery.Restore(t.Context(), ForRecovery(quietly(folder)), recovery.RestoreOptions{File: file, Key: key, Anyway: true}); err != nil {
+	if _, err := recovery.Restore(t.Context(), ForRecovery(silentConfig(folder)), recovery.RestoreOptions{File: file, Key: key, Anyway: true}); err != nil {
 		t.Fatal(err)
 	}
-	goesOn(t, folder, id)
+	checkRecovered(t, folder, id)
 }
 
-// impatient is a context that does something when it is asked for the first time.
-type impatient struct {
+// firstErrHook is a context that calls a function the first time Err is called.
+type firstErrHook struct {
 	context.Context
 	then func()
 }
 
-func (c *impatient) Err() error {
+func (c *firstErrHook) Err() error {
 	if then := c.then; then != nil {
 		c.then = nil
 		then()
@@ -295,43 +297,43 @@ func (c *impatient) Err() error {
 	return c.Context.Err()
 }
 
-// Somebody asks for a second backup while the first one is being made, which stays what it is.
+// A second backup is requested while the first is running, and does not affect it.
 func TestABackupIsNotDisturbedByAnotherOne(t *testing.T) {
-	p, _, key, id := backedUp(t)
-	defer shutAt(t, p)
+	p, _, key, id := siteWithBackup(t)
+	defer closeProgram(t, p)
 	file := filepath.Join(t.TempDir(), "tuesday.age")
 	var second error
-	_, err := p.Services().Sync.Backup(&impatient{t.Context(), func() {
+	_, err := p.Services().Sync.Backup(&firstErrHook{t.Context(), func() {
 		_, second = p.Services().Sync.Backup(t.Context(), filepath.Join(t.TempDir(), "also tuesday.age"))
 	}}, file)
 	if err != nil || !fault.Is(second, fault.Unavailable) {
 		t.Fatalf("the first says %v, the second %v", err, second)
 	}
 	folder := filepath.Join(t.TempDir(), "new")
-	if _, err := recovery.Restore(t.Context(), ForRecovery(quietly(folder)), recovery.RestoreOptions{File: file, Key: key, Anyway: true}); err != nil {
+	if _, err := recovery.Restore(t.Context(), ForRecovery(silentConfig(folder)), recovery.RestoreOptions{File: file, Key: key, Anyway: true}); err != nil {
 		t.Fatal(err)
 	}
-	goesOn(t, folder, id)
+	checkRecovered(t, folder, id)
 }
 
-// recoverable gives a site with a recovery key, and a desktop of it; both are closed with the test.
-func recoverable(t *testing.T) (p, desktop *Program) {
+// siteWithRecoveryKey returns a site with a recovery key and one of its desktops. Both are closed with the test.
+func siteWithRecoveryKey(t *testing.T) (p, desktop *Program) {
 	t.Helper()
-	p = founded(t, t.TempDir())
-	t.Cleanup(func() { shutAt(t, p) })
+	p = foundSite(t, t.TempDir())
+	t.Cleanup(func() { closeProgram(t, p) })
 	if _, err := p.Services().Sync.RecoveryKey(t.Context(), false); err != nil {
 		t.Fatal(err)
 	}
-	desktop = joined(t, p, t.TempDir())
-	t.Cleanup(func() { shutAt(t, desktop) })
+	desktop = joinDesktop(t, p, t.TempDir())
+	t.Cleanup(func() { closeProgram(t, desktop) })
 	return p, desktop
 }
 
-// Once a proven backup is announced, a desktop forgets what it kept of its own beside the records; what came after the backup stays.
+// Once a verified backup is announced, a desktop drops its copies of its own edits that the backup covers. Later ones stay.
 func TestABackupLetsDevicesForgetWhatItCovers(t *testing.T) {
-	p, desktop := recoverable(t)
+	p, desktop := siteWithRecoveryKey(t)
 	space := record.SiteSpace("LYO")
-	made := reportOnly(t, desktop)
+	made := createTentativeTicket(t, desktop)
 	waitCommitted(t, desktop)
 	waitForRecord(t, p, made)
 	if _, err := p.Services().Sync.Backup(t.Context(), filepath.Join(t.TempDir(), "monday.age")); err != nil {
@@ -342,7 +344,7 @@ func TestABackupLetsDevicesForgetWhatItCovers(t *testing.T) {
 		coverage, err := desktop.site.desk.Cluster().Covered(space)
 		return coverage, err == nil && coverage.Commit == covered && coverage.Generation == desktop.site.store.Frontier(space).Generation
 	})
-	later := reportOnly(t, desktop)
+	later := createTentativeTicket(t, desktop)
 	waitCommitted(t, desktop)
 	waitForRecord(t, p, later)
 	s := desktop.site.store
@@ -363,10 +365,10 @@ func TestABackupLetsDevicesForgetWhatItCovers(t *testing.T) {
 	}
 }
 
-// Two devices that announce their backups at once leave nobody with a conflict to settle, and the one that goes further counts.
+// Two backups that are announced at once cause no conflict, and the one that covers more counts.
 func TestBackupsThatAreAnnouncedAtOnce(t *testing.T) {
-	p, desktop := recoverable(t)
-	promote(t, p, desktop)
+	p, desktop := siteWithRecoveryKey(t)
+	makeAdministrator(t, p, desktop)
 	waittest.True(t, "the cluster record to reach the desktop", func() bool { return known(desktop, clusterrecovery.ClusterID) })
 	up := func(commit uint64) []record.Frontier {
 		return []record.Frontier{{Space: record.SiteSpace("LYO"), Generation: 1, Commit: commit}}
@@ -419,12 +421,12 @@ func TestBackupsThatAreAnnouncedAtOnce(t *testing.T) {
 	}
 }
 
-// A laptop whose database was damaged may lack what others hold: nobody begins the cluster anew on it unknowingly, not even at the second attempt.
+// A laptop with a rebuilt database may lack data, so a recovery on it needs confirmation, even at the second attempt.
 func TestARebuiltDatabaseIsNotRecoveredFromUnknowingly(t *testing.T) {
-	folder, key, _, waiting := burnt(t)
+	folder, key, _, waiting := siteWithLostNodes(t)
 	breakTables(t, folder)
 	for range 2 {
-		done, err := recovery.Recover(t.Context(), ForRecovery(quietly(folder)), recovery.RecoverOptions{Key: key})
+		done, err := recovery.Recover(t.Context(), ForRecovery(silentConfig(folder)), recovery.RecoverOptions{Key: key})
 		if !fault.Is(err, recovery.DataIncomplete) || !strings.Contains(fault.SentenceOf(err), "damaged") || done.Generation != "" {
 			t.Fatalf("it began %+v: %v", done, err)
 		}
@@ -433,8 +435,8 @@ func TestARebuiltDatabaseIsNotRecoveredFromUnknowingly(t *testing.T) {
 	if !seen(p, waiting) || p.site.replica.Book.Generation() != 0 {
 		t.Error("the refused recovery changed something")
 	}
-	shutAt(t, p)
-	if _, err := recovery.Recover(t.Context(), ForRecovery(quietly(folder)), recovery.RecoverOptions{Key: key, Incomplete: true}); fault.Is(err, recovery.DataIncomplete) {
+	closeProgram(t, p)
+	if _, err := recovery.Recover(t.Context(), ForRecovery(silentConfig(folder)), recovery.RecoverOptions{Key: key, Incomplete: true}); fault.Is(err, recovery.DataIncomplete) {
 		t.Errorf("it does not go on although the person said so: %v", err)
 	}
 }

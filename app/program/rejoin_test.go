@@ -19,22 +19,22 @@ import (
 	"holdfast/backend/exchange"
 )
 
-// leftBehind makes a cluster that was recovered on a desktop while its only node was away. The node agreed alone to a ticket with a file, which nobody else
-// has.
-func leftBehind(t *testing.T) (home string, recovered *Program, only record.ID, file record.Hash) {
+// clusterWithLeftBehindNode creates a cluster that was recovered on a desktop while its only node was away. Alone, that node committed
+// a ticket with an attachment that nobody else has.
+func clusterWithLeftBehindNode(t *testing.T) (home string, recovered *Program, only record.ID, file record.Hash) {
 	t.Helper()
 	home = t.TempDir()
-	p := founded(t, home)
+	p := foundSite(t, home)
 	key, err := p.Services().Sync.RecoveryKey(t.Context(), false)
 	if err != nil {
 		t.Fatal(err)
 	}
-	known := report(t, p)
+	known := createTicket(t, p)
 	folder := t.TempDir()
-	desktop := joined(t, p, folder)
+	desktop := joinDesktop(t, p, folder)
 	waitForRecord(t, desktop, known)
 	waitCommitted(t, desktop)
-	shutAt(t, desktop)
+	closeProgram(t, desktop)
 	if file, _, err = p.site.store.Blobs().Put(t.Context(), strings.NewReader("What only the node has")); err != nil {
 		t.Fatal(err)
 	}
@@ -50,11 +50,11 @@ func leftBehind(t *testing.T) (home string, recovered *Program, only record.ID, 
 		t.Fatal(err)
 	}
 	waitCommitted(t, p)
-	shutAt(t, p)
-	if _, err := recovery.Recover(t.Context(), ForRecovery(quietly(folder)), recovery.RecoverOptions{Key: key}); err != nil {
+	closeProgram(t, p)
+	if _, err := recovery.Recover(t.Context(), ForRecovery(silentConfig(folder)), recovery.RecoverOptions{Key: key}); err != nil {
 		t.Fatal(err)
 	}
-	recovered, err = openWith(t, quietly(folder))
+	recovered, err = openWith(t, silentConfig(folder))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -72,15 +72,15 @@ func inviteFor(t *testing.T, p *Program, role string) string {
 	return invite.Text
 }
 
-// errCrash ends a return as a crash does.
+// errCrash aborts a rejoin as a crash would.
 var errCrash = fault.New(fault.Internal, "test", "The computer crashed.")
 
-// crashAt runs the return until it reaches a step that it has not reached before.
+// crashAt runs a rejoin until it reaches a step that it has not reached before.
 func crashAt(t *testing.T, home, invite string, reached map[string]bool) (done recovery.Rejoined, err error) {
 	t.Helper()
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	config := ForRecovery(quietly(home))
+	config := ForRecovery(silentConfig(home))
 	told := func(sentence string) {
 		if strings.Contains(sentence, "holdfast rejoin") {
 			t.Errorf("whoever has just typed it is told to: %s", sentence)
@@ -105,12 +105,12 @@ func crashAt(t *testing.T, home, invite string, reached map[string]bool) (done r
 	return recovery.Rejoin(ctx, config, invite, told)
 }
 
-// startedHalfway starts Holdfast as usual, as a computer does after a crash, where a node has not joined again yet.
-func startedHalfway(t *testing.T, home string) {
+// startDuringRejoin starts the program normally, as after a crash, while a rejoin is unfinished.
+func startDuringRejoin(t *testing.T, home string) {
 	t.Helper()
-	p, err := openWith(t, quietly(home))
+	p, err := openWith(t, silentConfig(home))
 	if err == nil {
-		shutAt(t, p)
+		closeProgram(t, p)
 	}
 	if !fault.Is(err, fault.Conflict) || !strings.Contains(fault.SentenceOf(err), "holdfast rejoin") {
 		t.Errorf("a node that has not joined again yet is opened: %v", err)
@@ -118,13 +118,13 @@ func startedHalfway(t *testing.T, home string) {
 }
 
 func TestANodeThatWasLeftBehindJoinsAgain(t *testing.T) {
-	home, recovered, only, file := leftBehind(t)
-	defer shutAt(t, recovered)
+	home, recovered, only, file := clusterWithLeftBehindNode(t)
+	defer closeProgram(t, recovered)
 	before := founderOf(t, home)
 	if own := recovered.folder.Device.ID(); !recovered.site.replica.IsExcluded(before) || recovered.site.replica.IsExcluded(own) {
 		t.Error("files that only the lost node is known to keep are dropped")
 	}
-	if _, err := recovery.Rejoin(t.Context(), ForRecovery(quietly(home)), inviteFor(t, recovered, "desktop"), func(string) {}); !fault.Is(err, fault.Invalid) {
+	if _, err := recovery.Rejoin(t.Context(), ForRecovery(silentConfig(home)), inviteFor(t, recovered, "desktop"), func(string) {}); !fault.Is(err, fault.Invalid) {
 		t.Errorf("with an invite for a desktop: %v", err)
 	}
 	invite := inviteFor(t, recovered, "node")
@@ -138,7 +138,7 @@ func TestANodeThatWasLeftBehindJoinsAgain(t *testing.T) {
 		}
 		done, err = crashAt(t, home, invite, reached)
 		if err != nil && !reached["joined"] {
-			startedHalfway(t, home)
+			startDuringRejoin(t, home)
 		}
 	}
 	t.Logf("after %d crashes: %+v", crashes-1, done)
@@ -154,11 +154,11 @@ func TestANodeThatWasLeftBehindJoinsAgain(t *testing.T) {
 		state, err := recovered.site.store.Committed(only)
 		return state, err == nil && state != nil && state.Shown("number").AsText() != ""
 	})
-	node, err := openWith(t, quietly(home))
+	node, err := openWith(t, silentConfig(home))
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer shutAt(t, node)
+	defer closeProgram(t, node)
 	waittest.For(t, "the node to catch up", func() (any, bool) {
 		frontier := node.currentSite().store.Frontier(record.SiteSpace("LYO"))
 		return frontier, frontier == recovered.site.store.Frontier(record.SiteSpace("LYO")) && seen(node, only)
@@ -186,41 +186,41 @@ func TestANodeThatWasLeftBehindJoinsAgain(t *testing.T) {
 func founderOf(t *testing.T, folder string) record.DeviceID {
 	t.Helper()
 	p := openAt(t, folder)
-	defer shutAt(t, p)
+	defer closeProgram(t, p)
 	return p.folder.Device.ID()
 }
 
 func TestWhoWasNotLeftBehindDoesNotJoinAgain(t *testing.T) {
 	home, elsewhere := t.TempDir(), t.TempDir()
-	p := founded(t, home)
-	desktop := joined(t, p, elsewhere)
-	shutAt(t, desktop)
+	p := foundSite(t, home)
+	desktop := joinDesktop(t, p, elsewhere)
+	closeProgram(t, desktop)
 	invite := inviteFor(t, p, "node")
-	if _, err := recovery.Rejoin(t.Context(), ForRecovery(quietly(elsewhere)), invite, func(string) {}); !fault.Is(err, fault.Conflict) {
+	if _, err := recovery.Rejoin(t.Context(), ForRecovery(silentConfig(elsewhere)), invite, func(string) {}); !fault.Is(err, fault.Conflict) {
 		t.Errorf("a desktop: %v", err)
 	}
-	if _, err := recovery.Rejoin(t.Context(), ForRecovery(quietly(home)), invite, func(string) {}); !fault.Is(err, fault.InUse) {
+	if _, err := recovery.Rejoin(t.Context(), ForRecovery(silentConfig(home)), invite, func(string) {}); !fault.Is(err, fault.InUse) {
 		t.Errorf("a folder in use: %v", err)
 	}
-	shutAt(t, p)
+	closeProgram(t, p)
 	ctx, cancel := context.WithCancel(t.Context())
-	_, err := recovery.Rejoin(ctx, ForRecovery(quietly(home)), invite, func(string) { cancel() })
+	_, err := recovery.Rejoin(ctx, ForRecovery(silentConfig(home)), invite, func(string) { cancel() })
 	if !fault.Is(err, fault.Unavailable) || !strings.Contains(fault.SentenceOf(err), "Nothing was changed") {
 		t.Errorf("a node of a cluster that was never recovered: %v", err)
 	}
 	p = openAt(t, home)
-	defer shutAt(t, p)
-	report(t, p)
+	defer closeProgram(t, p)
+	createTicket(t, p)
 }
 
-// A desktop whose cluster is at other addresses by now finds it with an invite, which stays unused, and keeps all that it had not shared.
+// A desktop finds its moved cluster with an invite, which stays unused, and keeps its unsynced edits.
 func TestAnInviteLeadsADeviceToItsOwnCluster(t *testing.T) {
 	home, folder := t.TempDir(), t.TempDir()
-	p := founded(t, home)
-	desktop := joined(t, p, folder)
+	p := foundSite(t, home)
+	desktop := joinDesktop(t, p, folder)
 	before := []string{desktop.site.cluster.Listener().Addresses()[0], p.site.cluster.Listener().Addresses()[0]}
-	shutAt(t, desktop)
-	shutAt(t, p)
+	closeProgram(t, desktop)
+	closeProgram(t, p)
 	for _, address := range before { // neither finds the other where it was
 		taken, err := net.Listen("tcp", address)
 		if err != nil {
@@ -229,10 +229,10 @@ func TestAnInviteLeadsADeviceToItsOwnCluster(t *testing.T) {
 		defer taken.Close()
 	}
 	desktop = openAt(t, folder)
-	defer shutAt(t, desktop)
-	unshared := reportOnly(t, desktop)
+	defer closeProgram(t, desktop)
+	unshared := createTentativeTicket(t, desktop)
 	moved := openAt(t, home)
-	defer shutAt(t, moved)
+	defer closeProgram(t, moved)
 	invite := inviteFor(t, moved, "desktop")
 	if _, err := desktop.Join(t.Context(), api.Joining{Invite: invite}); err != nil {
 		t.Fatal(err)
@@ -243,8 +243,8 @@ func TestAnInviteLeadsADeviceToItsOwnCluster(t *testing.T) {
 	if err != nil || len(invites) == 0 || invites[0].Used != nil {
 		t.Errorf("the invite was used: %+v, %v", invites, err)
 	}
-	other := founded(t, t.TempDir())
-	defer shutAt(t, other)
+	other := foundSite(t, t.TempDir())
+	defer closeProgram(t, other)
 	if _, err := desktop.Join(t.Context(), api.Joining{Invite: inviteFor(t, other, "desktop")}); !fault.Is(err, fault.Conflict) {
 		t.Errorf("an invite of another cluster: %v", err)
 	}

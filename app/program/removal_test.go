@@ -13,10 +13,10 @@ import (
 	"holdfast/sync/node"
 )
 
-// pair makes a group of two nodes, of which the first leads.
-func pair(t *testing.T) (p, other *Program) {
+// nodePair creates a Raft cluster of two nodes, of which the first leads.
+func nodePair(t *testing.T) (p, other *Program) {
 	t.Helper()
-	first, second := quietly(t.TempDir()), quietly(t.TempDir())
+	first, second := silentConfig(t.TempDir()), silentConfig(t.TempDir())
 	first.Role, second.Role = Node, Node
 	p, err := openWith(t, first)
 	if err != nil {
@@ -39,7 +39,7 @@ func pair(t *testing.T) (p, other *Program) {
 	return p, other
 }
 
-// voters gives the members that decide, as a node knows them.
+// voters returns the voters as a node knows them.
 func voters(t *testing.T, p *Program) (ids []string) {
 	t.Helper()
 	members, err := p.Services().Sync.Members(t.Context())
@@ -54,16 +54,17 @@ func voters(t *testing.T, p *Program) (ids []string) {
 	return ids
 }
 
-// A node that is shut out like any other device, also the one that leads, decides nothing any more, hears nothing of what is agreed, and is not waited for.
+// TestARevokedNodeLeavesTheRaftCluster checks that a revoked node, even the leader, decides nothing, receives no commits and no longer
+// counts towards the quorum.
 func TestANodeThatIsShutOutLeavesTheGroup(t *testing.T) {
 	for _, leads := range []bool{false, true} {
 		t.Run(map[bool]string{false: "a follower", true: "the leader"}[leads], func(t *testing.T) {
-			stays, out := pair(t)
+			stays, out := nodePair(t)
 			if leads {
 				stays, out = out, stays
 			}
-			defer shutAt(t, stays)
-			defer shutAt(t, out)
+			defer closeProgram(t, stays)
+			defer closeProgram(t, out)
 			id := out.folder.Device.ID()
 			if err := stays.Services().Sync.ShutOut(t.Context(), id.String(), api.ShutOutWish{As: identity.Compromised, Why: "Stolen"}); err != nil {
 				t.Fatal(err)
@@ -87,12 +88,13 @@ func TestANodeThatIsShutOutLeavesTheGroup(t *testing.T) {
 	}
 }
 
-// A node that cannot be taken out because most of the nodes are away must not be shut out of the cluster either: it may come back, and is needed.
+// TestANodeIsNotRevokedWithoutAQuorum checks that a node that cannot be removed for lack of a quorum is not revoked either: it may come
+// back, and is needed.
 func TestNobodyIsShutOutWhereNobodyCanBeTakenOut(t *testing.T) {
-	p, other := pair(t)
-	defer shutAt(t, p)
+	p, other := nodePair(t)
+	defer closeProgram(t, p)
 	id := other.folder.Device.ID()
-	shutAt(t, other)
+	closeProgram(t, other)
 	waittest.For(t, "the leader to be lost", func() (any, bool) {
 		leader := p.site.cluster.Node().Leader().Leader
 		return leader, leader == record.DeviceID{}

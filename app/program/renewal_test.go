@@ -36,24 +36,24 @@ func TestCertificatesAreRenewed(t *testing.T) {
 	if _, err := desktop.Join(t.Context(), api.Joining{Invite: invite.Text, Person: "Ben"}); err != nil {
 		t.Fatal(err)
 	}
-	shutAt(t, desktop)
-	shutAt(t, founder)
+	closeProgram(t, desktop)
+	closeProgram(t, founder)
 
 	ahead.Store(int64(enrol.CertificateTime / 2))
 	founder, desktop = open(folders[0]), open(folders[1])
 	due := wall().Add(enrol.CertificateTime - time.Hour)
 	for _, p := range []*Program{founder, desktop} {
-		renewed(t, p, due)
+		waitForRenewal(t, p, due)
 	}
 	identity := desktop.site.replica.Trust.Identity()
-	shutAt(t, desktop)
+	closeProgram(t, desktop)
 	if again := open(folders[1]).site.replica.Trust.Identity(); !again.Expires.Equal(identity.Expires) || again.Person != identity.Person {
 		t.Errorf("after another start the certificate says %+v, want %+v", again, identity)
 	}
 }
 
-// renewed waits until the certificate of p lasts beyond due.
-func renewed(t *testing.T, p *Program, due time.Time) {
+// waitForRenewal waits until the certificate of p expires later than due.
+func waitForRenewal(t *testing.T, p *Program, due time.Time) {
 	t.Helper()
 	ticker := time.NewTicker(5 * time.Millisecond)
 	defer ticker.Stop()
@@ -64,7 +64,8 @@ func renewed(t *testing.T, p *Program, due time.Time) {
 	}
 }
 
-// A laptop is away for more than a year, and its node has moved meanwhile: an invite says where to, and the laptop's work is handed over.
+// TestALongAbsentLaptopFindsAMovedNode keeps a laptop away for over a year while its node moves. An invite gives the new address, and
+// the laptop's edits sync.
 func TestWhoWasAwayForLongFindsANodeThatMoved(t *testing.T) {
 	var ahead atomic.Int64
 	wall := func() time.Time { return time.Now().Add(time.Duration(ahead.Load())) }
@@ -84,10 +85,10 @@ func TestWhoWasAwayForLongFindsANodeThatMoved(t *testing.T) {
 	if _, err := laptop.Join(t.Context(), api.Joining{Invite: inviteFor(t, node, "desktop"), Person: "Ben"}); err != nil {
 		t.Fatal(err)
 	}
-	caughtUp(t, laptop, node)
-	shutAt(t, node)
-	written := reportOnly(t, laptop)
-	shutAt(t, laptop)
+	waitCaughtUp(t, laptop, node)
+	closeProgram(t, node)
+	written := createTentativeTicket(t, laptop)
+	closeProgram(t, laptop)
 
 	ahead.Store(int64(enrol.CertificateTime + 40*24*time.Hour))
 	node, laptop = open(home, "127.0.0.2:0", Node), open(away, "127.0.0.1:0", Desktop)

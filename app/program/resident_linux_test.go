@@ -8,10 +8,10 @@ import (
 	"time"
 )
 
-// BenchmarkResident measures all that stays resident of a program with 100,000 tickets that is left alone, also what is mapped of files and what the Go side
-// has not given back, and the most that ever was.
+// BenchmarkResident measures the resident and peak memory of an idle program with 100,000 tickets, including mapped files and memory
+// that Go has not released.
 func BenchmarkResident(b *testing.B) {
-	folder := stocked(b, 100_000)
+	folder := folderWithTickets(b, 100_000)
 	for b.Loop() {
 		p := openAt(b, folder)
 		p.site.feed.FlushIndex(b.Context())
@@ -27,6 +27,6 @@ func BenchmarkResident(b *testing.B) {
 				b.ReportMetric(kilobytes/1024, map[string]string{"VmRSS:": "MiB", "VmHWM:": "most-MiB"}[name])
 			}
 		}
-		shutAt(b, p)
+		closeProgram(b, p)
 	}
 }

@@ -8,10 +8,10 @@ import (
 	"holdfast/app/api"
 )
 
-// sampled gives a data folder with the sample organisation and so many tickets.
-func sampled(b *testing.B, tickets int) string {
+// folderWithSample returns a data folder with the sample organisation and a number of tickets.
+func folderWithSample(b *testing.B, tickets int) string {
 	b.Helper()
-	return keptFolder(b, fmt.Sprint("sample-", tickets), func(folder string) *Program {
+	return cachedFolder(b, fmt.Sprint("sample-", tickets), func(folder string) *Program {
 		p := openAt(b, folder)
 		if _, err := p.Found(b.Context(), api.FirstSite{Name: "Lyon", Code: "LYO", Person: "Ana", Tickets: tickets}); err != nil {
 			b.Fatal(err)
@@ -24,22 +24,22 @@ func sampled(b *testing.B, tickets int) string {
 func BenchmarkTheSample(b *testing.B) {
 	for _, tickets := range []int{100_000, 1_000_000} {
 		b.Run(fmt.Sprint(tickets, " tickets"), func(b *testing.B) {
-			folder := sampled(b, tickets)
-			shutAt(b, openAt(b, folder)) // the first start proves what was written
+			folder := folderWithSample(b, tickets)
+			closeProgram(b, openAt(b, folder)) // the first start proves what was written
 			b.Run("start and end", func(b *testing.B) {
 				for b.Loop() {
-					shutAt(b, openAt(b, folder))
+					closeProgram(b, openAt(b, folder))
 				}
 			})
 			p := openAt(b, folder)
-			defer shutAt(b, p)
+			defer closeProgram(b, p)
 			for _, path := range []string{
 				"/tickets?view=open&sort=due&limit=50", "/records?kind=asset&limit=50", "/search?limit=20&q=paper+jam", "/reports/created?period=12m&by=team",
 			} {
 				b.Run(path[1:], func(b *testing.B) {
-					asked[any](b, p, http.MethodGet, path, nil) // the first one sorts, or reads all tickets
+					callAPIAndDecode[any](b, p, http.MethodGet, path, nil) // the first one sorts, or reads all tickets
 					for b.Loop() {
-						ask(b, p, http.MethodGet, path, nil)
+						callAPI(b, p, http.MethodGet, path, nil)
 					}
 				})
 			}

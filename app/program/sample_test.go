@@ -20,19 +20,19 @@ import (
 func TestTheSampleOrganisationTellsOneStory(t *testing.T) {
 	for _, language := range []string{"", "de"} {
 		p := openAt(t, t.TempDir())
-		defer shutAt(t, p)
+		defer closeProgram(t, p)
 		begun := time.Now()
 		if _, err := p.Found(t.Context(), api.FirstSite{Name: "Lyon", Code: "LYO", Person: "Ana", Sample: true, Language: language, BerlinCalendar: true}); err != nil {
 			t.Fatal(err)
 		}
 		t.Logf("%q begins in %v", language, time.Since(begun))
 		waittest.For(t, "a known error to be listed", func() (any, bool) {
-			status, _ := answered(t, p, "/records?kind=problem&filter=known_error:yes") // refused as long as the list has none
+			status, _ := getRaw(t, p, "/records?kind=problem&filter=known_error:yes") // refused as long as the list has none
 			return status, status == http.StatusOK && p.site.store.PendingCount() == 0
 		})
 		list := func(query string) (found api.RecordList) {
 			t.Helper()
-			status, body := answered(t, p, "/records?"+query)
+			status, body := getRaw(t, p, "/records?"+query)
 			if err := json.Unmarshal(body, &found); err != nil || status != http.StatusOK {
 				t.Fatalf("%s: %d %.300s %v", query, status, body, err)
 			}
@@ -42,7 +42,7 @@ func TestTheSampleOrganisationTellsOneStory(t *testing.T) {
 		if known.Total != 1 || known.Records[0].Words[problem.FieldWorkaround] == "" || known.Records[0].Priority == nil {
 			t.Fatalf("%q: no known error is being fixed: %+v", language, known)
 		}
-		_, body := answered(t, p, "/records/"+known.Records[0].ID+"/links")
+		_, body := getRaw(t, p, "/records/"+known.Records[0].ID+"/links")
 		var links struct {
 			Links []struct {
 				As     string
@@ -67,19 +67,19 @@ func TestTheSampleOrganisationTellsOneStory(t *testing.T) {
 				t.Errorf("%q: %s has priority %v, was made at %v and changed at %v", language, row.Title, row.Priority, row.CreatedAt, row.ChangedAt)
 			}
 		}
-		if status, body := answered(t, p, "/conflicts"); status != http.StatusOK || !strings.Contains(string(body), `"conflicts":[]`) ||
+		if status, body := getRaw(t, p, "/conflicts"); status != http.StatusOK || !strings.Contains(string(body), `"conflicts":[]`) ||
 			!strings.Contains(string(body), `"parked":[]`) {
 			t.Errorf("%q: something waits for a decision: %s", language, body)
 		}
 	}
 }
 
-// checkImpact asks what the sample's gateway takes with it, and what the incidents about it hang on.
+// checkImpact checks what depends on the sample's gateway, and what its incidents depend on.
 func checkImpact(t *testing.T, p *Program, list func(query string) api.RecordList) {
 	t.Helper()
 	impactOf := func(id, query string) (found assetapi.ImpactView) {
 		t.Helper()
-		status, body := answered(t, p, "/records/"+id+"/impact?"+query)
+		status, body := getRaw(t, p, "/records/"+id+"/impact?"+query)
 		if err := json.Unmarshal(body, &found); err != nil || status != http.StatusOK {
 			t.Fatalf("%s: %d %.300s %v", query, status, body, err)
 		}
@@ -101,11 +101,11 @@ func TestTheSamplesPastIsTheSameByItsSeed(t *testing.T) {
 	const tickets = 300
 	withPast := func(seed uint32, language string) (*Program, string) {
 		p := openAt(t, t.TempDir())
-		t.Cleanup(func() { shutAt(t, p) })
+		t.Cleanup(func() { closeProgram(t, p) })
 		if _, err := p.Found(t.Context(), api.FirstSite{Name: "Berlin", Code: "BER", Person: "Ana", Tickets: tickets, Seed: seed, Language: language, BerlinCalendar: true}); err != nil {
 			t.Fatal(err)
 		}
-		return p, figured(t, p, "created?period=all&by=caller")
+		return p, reportText(t, p, "created?period=all&by=caller")
 	}
 	p, callers := withPast(1, "en")
 	if _, again := withPast(1, "de"); again != callers {
@@ -114,7 +114,7 @@ func TestTheSamplesPastIsTheSameByItsSeed(t *testing.T) {
 	if _, other := withPast(2, "en"); other == callers {
 		t.Error("two seeds gave the same callers")
 	}
-	count := func(query string) int { return shownBy[api.RecordList](t, p, "/records?view=all&"+query).Total }
+	count := func(query string) int { return getWhenListed[api.RecordList](t, p, "/records?view=all&"+query).Total }
 	if people, sites, all := count("kind=person"), count("kind=site"), count("kind=incident&kind=request"); people != 120 || sites != 3 || all < tickets {
 		t.Errorf("%d people at %d sites have %d tickets", people, sites, all)
 	}
@@ -124,8 +124,8 @@ func TestTheSamplesPastIsTheSameByItsSeed(t *testing.T) {
 			t.Errorf("there is no %s", kind)
 		}
 	}
-	if answers := shownBy[reportingapi.Report](t, p, "/reports/satisfaction?period=all"); answers.Total == nil {
+	if answers := getWhenListed[reportingapi.Report](t, p, "/reports/satisfaction?period=all"); answers.Total == nil {
 		t.Errorf("only %d callers have answered the survey", answers.Count)
 	}
-	saysAll(t, ask(t, p, "GET", "/conflicts", nil).Body.String(), `"conflicts":[]`, `"parked":[]`)
+	checkContainsAll(t, callAPI(t, p, "GET", "/conflicts", nil).Body.String(), `"conflicts":[]`, `"parked":[]`)
 }

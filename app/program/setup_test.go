@@ -13,11 +13,12 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// A site that could not be entered again is there all the same: who begins another one in its folder would put another authority in the place of its own.
+// TestASiteThatCannotBeReopenedIsNotReplaced ensures that founding another site in its folder is refused, because that would overwrite
+// its authority.
 func TestASiteThatCannotBeEnteredAgainIsNotReplaced(t *testing.T) {
 	folder := t.TempDir()
-	p := founded(t, folder)
-	made := report(t, p)
+	p := foundSite(t, folder)
+	made := createTicket(t, p)
 	invite := inviteFor(t, p, "desktop")
 	authority, err := os.ReadFile(filepath.Join(folder, "device", "authority"))
 	if err != nil {
@@ -34,18 +35,19 @@ func TestASiteThatCannotBeEnteredAgainIsNotReplaced(t *testing.T) {
 	if _, err := p.Join(t.Context(), api.Joining{Invite: invite, Person: "Ben"}); !fault.Is(err, fault.Conflict) {
 		t.Errorf("another site is joined: %v", err)
 	}
-	shutAt(t, p)
+	closeProgram(t, p)
 	if now, err := os.ReadFile(filepath.Join(folder, "device", "authority")); err != nil || !bytes.Equal(now, authority) {
 		t.Errorf("the authority is another one: %v", err)
 	}
-	complete(t, folder, datafolder.Keys{}, made)
+	checkOpens(t, folder, datafolder.Keys{}, made)
 }
 
-// Where the folder does not take the last file of a new site, nobody works in a site that the next start would know nothing of.
+// TestAHalfFoundedSiteIsFoundedAgain checks that, if a new site's last file cannot be written, nobody works in a site that the next
+// start would not know.
 func TestASiteThatIsHalfBegunIsBegunAnew(t *testing.T) {
 	folder := t.TempDir()
 	p := openAt(t, folder)
-	defer shutAt(t, p)
+	defer closeProgram(t, p)
 	inTheWay := filepath.Join(folder, wipeMarkFile)
 	if err := os.MkdirAll(filepath.Join(inTheWay, "which cannot be removed"), 0o700); err != nil {
 		t.Fatal(err)
@@ -60,40 +62,40 @@ func TestASiteThatIsHalfBegunIsBegunAnew(t *testing.T) {
 	if _, err := p.Found(t.Context(), wish); err != nil {
 		t.Fatal(err)
 	}
-	report(t, p)
+	createTicket(t, p)
 }
 
-// gone is the context of somebody who goes away as soon as a file is there.
-type gone struct {
+// cancelOnFile is a context that is cancelled as soon as a file exists.
+type cancelOnFile struct {
 	context.Context
 	file  string
 	leave context.CancelFunc
 }
 
-func (g *gone) Done() <-chan struct{} {
+func (g *cancelOnFile) Done() <-chan struct{} {
 	if _, err := os.Stat(g.file); err == nil {
 		g.leave()
 	}
 	return g.Context.Done()
 }
 
-// Who founds a site may close the page before the answer comes. The site has its first records all the same, and its person can work.
+// The founder may close the page before the response arrives. The site still gets its first records, and its person can work.
 func TestAFounderWhoDoesNotWaitForTheAnswerHasASite(t *testing.T) {
 	folder := t.TempDir()
 	p := openAt(t, folder)
-	defer shutAt(t, p)
+	defer closeProgram(t, p)
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	if _, err := p.Found(&gone{ctx, filepath.Join(folder, "device", "membership.json"), cancel}, api.FirstSite{Name: "Lyon office", Code: "LYO", Person: "Ana"}); err != nil {
+	if _, err := p.Found(&cancelOnFile{ctx, filepath.Join(folder, "device", "membership.json"), cancel}, api.FirstSite{Name: "Lyon office", Code: "LYO", Person: "Ana"}); err != nil {
 		t.Error(err)
 	}
-	report(t, p)
+	createTicket(t, p)
 }
 
-// The cluster may have noted the address of a device whose first attempt to join failed after that.
+// TestARetriedJoinUsesTheSameAddress matters because the cluster may have recorded the address before the first attempt failed.
 func TestWhoJoinsOnceMoreIsAtTheSameAddress(t *testing.T) {
 	p := openAt(t, t.TempDir())
-	defer shutAt(t, p)
+	defer closeProgram(t, p)
 	first, err := p.reservePort()
 	if err != nil {
 		t.Fatal(err)

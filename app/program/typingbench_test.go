@@ -20,13 +20,13 @@ import (
 	"holdfast/backend/itsm/ticket/tickettest"
 )
 
-// BenchmarkWhileTyping asks what stands beside a ticket while somebody types, and reckons when all open tickets are due, as a new service level makes every
-// program do; with 100,000 tickets and 1,000 articles.
+// BenchmarkWhileTyping measures the suggestions beside a ticket while somebody types, and recomputing all due times after an SLA
+// change, with 100,000 tickets and 1,000 articles.
 func BenchmarkWhileTyping(b *testing.B) {
 	const tickets, articles = 100_000, 1000
-	p := founded(b, b.TempDir())
-	defer shutAt(b, p)
-	fillWith(b, p, 0, tickets, written)
+	p := foundSite(b, b.TempDir())
+	defer closeProgram(b, p)
+	fillWith(b, p, 0, tickets, realisticTickets)
 	queries := tickettest.Queries(tickets, 100)
 	words := func(round int) string { return strings.Join(queries[round%len(queries)].Words, " ") }
 	var drafts []record.Draft
@@ -51,7 +51,7 @@ func BenchmarkWhileTyping(b *testing.B) {
 			var took []time.Duration
 			for round := 0; b.Loop(); round++ {
 				start := time.Now()
-				if answer := ask(b, p, http.MethodGet, path+url.QueryEscape(words(round)), nil); answer.Code != http.StatusOK {
+				if answer := callAPI(b, p, http.MethodGet, path+url.QueryEscape(words(round)), nil); answer.Code != http.StatusOK {
 					b.Fatalf("%s: %d %s", path, answer.Code, answer.Body)
 				}
 				took = append(took, time.Since(start))

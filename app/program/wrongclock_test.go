@@ -13,11 +13,11 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// wrong joins a desktop whose clock the test holds to a new site, with one ticket that both know.
-func wrong(t *testing.T) (p, q *Program, hands *calendar, id record.ID) {
+// joinWithManualClock joins a desktop whose clock the test controls to a new site, with one ticket that both know.
+func joinWithManualClock(t *testing.T) (p, q *Program, hands *manualClock, id record.ID) {
 	t.Helper()
-	p = founded(t, t.TempDir())
-	hands = &calendar{}
+	p = foundSite(t, t.TempDir())
+	hands = &manualClock{}
 	hands.now.Store(time.Now().UnixMilli())
 	q, err := openWith(t, Config{Data: t.TempDir(), Version: "test", Listen: "127.0.0.1:0", Wall: hands.wall, Log: slog.New(slog.DiscardHandler)})
 	if err != nil {
@@ -30,7 +30,7 @@ func wrong(t *testing.T) (p, q *Program, hands *calendar, id record.ID) {
 	if _, err := q.Join(t.Context(), api.Joining{Invite: invite.Text, Person: "Ben"}); err != nil {
 		t.Fatal(err)
 	}
-	id = report(t, p)
+	id = createTicket(t, p)
 	waittest.Equal(t, "the title", secret, func() string { return titleAt(q, id) })
 	waitCommitted(t, q)
 	return p, q, hands, id
@@ -71,8 +71,8 @@ func rename(t *testing.T, p *Program, id record.ID, title string) *record.Edit {
 	return edit
 }
 
-// settledAs waits until both devices agreed on a title, and checks that nothing stands against it.
-func settledAs(t *testing.T, title string, id record.ID, devices ...*Program) {
+// checkSettledTitle waits until both devices have committed a title, and checks that there is no conflict.
+func checkSettledTitle(t *testing.T, title string, id record.ID, devices ...*Program) {
 	t.Helper()
 	for _, p := range devices {
 		waittest.For(t, "the committed title "+title, func() (any, bool) {
@@ -89,33 +89,33 @@ func settledAs(t *testing.T, title string, id record.ID, devices ...*Program) {
 	}
 }
 
-// while has a device work offline with a clock that is off.
-func while(t *testing.T, q *Program, hands *calendar, off time.Duration, work func()) {
+// workOfflineAt makes a device work offline with a wrong clock.
+func workOfflineAt(t *testing.T, q *Program, hands *manualClock, off time.Duration, work func()) {
 	t.Helper()
 	sharing := q.Services().Sync
 	if err := sharing.Pause(); err != nil {
 		t.Fatal(err)
 	}
-	hands.pass(off)
+	hands.advance(off)
 	work()
-	hands.pass(-off)
+	hands.advance(-off)
 	if err := sharing.Resume(); err != nil {
 		t.Fatal(err)
 	}
 }
 
-// Scenario 4: a desktop in the year 2099. Its edit is taken and flagged; once its clock is right, whoever saw the value and writes next wins, and no clock is
-// dragged along.
+// Scenario 4: a desktop's clock says 2099. Its edit is accepted and flagged. Once its clock is right, the next edit by somebody who saw
+// the value wins, and no other clock is pulled forward.
 func TestTheYear2099DragsNobodyAlong(t *testing.T) {
-	p, q, hands, id := wrong(t)
-	defer shutAt(t, p)
-	defer shutAt(t, q)
+	p, q, hands, id := joinWithManualClock(t)
+	defer closeProgram(t, p)
+	defer closeProgram(t, q)
 	var far *record.Edit
-	while(t, q, hands, time.Until(time.Date(2099, 7, 1, 0, 0, 0, 0, time.UTC)), func() { far = rename(t, q, id, "Written in 2099") })
+	workOfflineAt(t, q, hands, time.Until(time.Date(2099, 7, 1, 0, 0, 0, 0, time.UTC)), func() { far = rename(t, q, id, "Written in 2099") })
 	if far.Time.Time().Year() != 2099 {
 		t.Fatalf("the raw time is %v", far.Time.Time())
 	}
-	settledAs(t, "Written in 2099", id, p, q)
+	checkSettledTitle(t, "Written in 2099", id, p, q)
 	if o, found := p.site.store.Outcome(far.ID); !found || o.Result != record.Applied || !o.Skewed {
 		t.Fatalf("its outcome is %+v", o)
 	}
@@ -125,30 +125,31 @@ func TestTheYear2099DragsNobodyAlong(t *testing.T) {
 		}
 	}
 	mine := rename(t, p, id, "Ana saw it")
-	settledAs(t, "Ana saw it", id, p, q)
+	checkSettledTitle(t, "Ana saw it", id, p, q)
 	tolerated("the clock of who saw the edit", mine.Time)
 	theirs := rename(t, q, id, "Ben sees both")
-	settledAs(t, "Ben sees both", id, p, q)
+	checkSettledTitle(t, "Ben sees both", id, p, q)
 	tolerated("the clock that was wrong, once it is right,", theirs.Time)
 	if o, found := p.site.store.Outcome(theirs.ID); !found || o.Skewed {
 		t.Errorf("after the clock was set right, an edit is %+v", o)
 	}
 }
 
-// Scenario 5: a desktop whose battery is empty. Its newer edits supersede its older ones, and its stamps never go back behind what it has seen agreed.
+// Scenario 5: a desktop's clock was reset by an empty battery. Its newer edits supersede its older ones, and its stamps never fall
+// behind commits that it has seen.
 func TestAnEmptyBatteryTurnsNothingBack(t *testing.T) {
-	p, q, hands, id := wrong(t)
-	defer shutAt(t, p)
-	defer shutAt(t, q)
+	p, q, hands, id := joinWithManualClock(t)
+	defer closeProgram(t, p)
+	defer closeProgram(t, q)
 	before := rename(t, q, id, "Before the battery was empty")
-	settledAs(t, "Before the battery was empty", id, p, q)
+	checkSettledTitle(t, "Before the battery was empty", id, p, q)
 	commits, err := q.site.store.Commits(record.SiteSpace("LYO"), 1, 1<<20)
 	if err != nil {
 		t.Fatal(err)
 	}
 	agreed := commits[len(commits)-1].Time
 	var first, second *record.Edit
-	while(t, q, hands, time.Until(time.Unix(0, 0)), func() {
+	workOfflineAt(t, q, hands, time.Until(time.Unix(0, 0)), func() {
 		first = rename(t, q, id, "In 1970")
 		second = rename(t, q, id, "In 1970, corrected")
 		if got := titleAt(q, id); got != "In 1970, corrected" {
@@ -158,7 +159,7 @@ func TestAnEmptyBatteryTurnsNothingBack(t *testing.T) {
 	if first.Time <= before.Time || first.Time < agreed || second.Time <= first.Time {
 		t.Errorf("stamps %v, %v, %v after what was agreed at %v", before.Time.Time(), first.Time.Time(), second.Time.Time(), agreed.Time())
 	}
-	settledAs(t, "In 1970, corrected", id, p, q)
+	checkSettledTitle(t, "In 1970, corrected", id, p, q)
 	for _, e := range []*record.Edit{first, second} {
 		if o, found := p.site.store.Outcome(e.ID); !found || o.Result != record.Applied {
 			t.Errorf("its outcome is %+v", o)

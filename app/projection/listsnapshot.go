@@ -22,8 +22,6 @@ import (
 	"holdfast/backend/engine/store"
 )
 
-// SnapshotFolder is inside the data folder. Its one file holds a snapshot of the lists, so that a start reads only what changed since.
-// It can be deleted at any time.
 const (
 	// SnapshotFolder is inside the data folder. Its one file holds a snapshot of the lists, so that a start reads only what changed
 	// since. It can be deleted at any time.

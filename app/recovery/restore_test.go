@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// TestARestoreTakesAFolderThatWasNeverUsed: whoever starts a node there before restoring leaves a key, and must not be stuck for it.
+// TestARestoreTakesAFolderThatWasNeverUsed covers a node that was started before the restore and left only a key.
 func TestARestoreTakesAFolderThatWasNeverUsed(t *testing.T) {
 	for name, c := range map[string]struct {
 		files []string

@@ -11,8 +11,8 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// asking opens a folder as the window does.
-func asking(t *testing.T, folder string, keys datafolder.Keys) *Program {
+// openLikeTheWindow opens a folder as the desktop window does, so that it may stay locked.
+func openLikeTheWindow(t *testing.T, folder string, keys datafolder.Keys) *Program {
 	t.Helper()
 	p, err := openWith(t, Config{Data: folder, Version: "test", Listen: "127.0.0.1:0", Keys: keys, Ask: true, Log: slog.New(slog.DiscardHandler)})
 	if err != nil {
@@ -23,7 +23,7 @@ func asking(t *testing.T, folder string, keys datafolder.Keys) *Program {
 
 func TestAPassphraseIsGivenInTheWindow(t *testing.T) {
 	folder := t.TempDir()
-	p := asking(t, folder, datafolder.Keys{})
+	p := openLikeTheWindow(t, folder, datafolder.Keys{})
 	first := api.FirstSite{Name: "Lyon office", Code: "LYO", Person: "Ana", Encrypt: true}
 	if _, err := p.Found(t.Context(), first); !fault.Is(err, vault.KeyringMissing) {
 		t.Fatalf("without a keyring it says %v", err)
@@ -33,13 +33,13 @@ func TestAPassphraseIsGivenInTheWindow(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	made := report(t, p)
+	made := createTicket(t, p)
 	if err := p.Drafts().Keep(drafts.Draft{Key: "new", Value: []byte(`"half a ticket"`)}, drafts.Turn{Page: "page", Number: 1}); err != nil {
 		t.Fatal(err)
 	}
-	shutAt(t, p)
+	closeProgram(t, p)
 
-	p = asking(t, folder, datafolder.Keys{})
+	p = openLikeTheWindow(t, folder, datafolder.Keys{})
 	if p.Locked() != vault.PassphraseMissing || p.Services() != nil {
 		t.Fatalf("the next start is shut by %q", p.Locked())
 	}
@@ -64,15 +64,15 @@ func TestAPassphraseIsGivenInTheWindow(t *testing.T) {
 	if kept, err := p.Drafts().All(); err != nil || len(kept) != 1 {
 		t.Errorf("what was typed is %+v: %v", kept, err)
 	}
-	shutAt(t, p)
+	closeProgram(t, p)
 
 	// Whoever lost the passphrase has the code, and gives a new one.
 	const fresh = "a mule, correctly stapled"
-	p = asking(t, folder, datafolder.Keys{})
+	p = openLikeTheWindow(t, folder, datafolder.Keys{})
 	if err := p.Unlock(t.Context(), api.Unlocking{RecoveryCode: recovery, Passphrase: fresh}); err != nil {
 		t.Fatal(err)
 	}
-	shutAt(t, p)
-	complete(t, folder, datafolder.Keys{Passphrase: fresh}, made)
-	refused(t, folder, datafolder.Keys{}, vault.PassphraseMissing, "HOLDFAST_PASSPHRASE") // commands and scripts are told
+	closeProgram(t, p)
+	checkOpens(t, folder, datafolder.Keys{Passphrase: fresh}, made)
+	checkRefused(t, folder, datafolder.Keys{}, vault.PassphraseMissing, "HOLDFAST_PASSPHRASE") // commands and scripts are told
 }

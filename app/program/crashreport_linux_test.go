@@ -23,8 +23,8 @@ const (
 	notAllowed = 4
 )
 
-// Scenario 17: other programs take all the room there is while something is written through a memory map, as the database does when it joins its tables. The
-// next start with room again says why the program ended; the one after that has nothing to say.
+// Scenario 17: other programs fill the disk while a memory-mapped file is written, as during a database compaction. The next start with
+// free space reports why the program crashed; the start after that reports nothing.
 func TestTheNextStartSaysThatTheDiskWasFull(t *testing.T) {
 	dir := os.Getenv(endingFolder)
 	switch os.Getenv(endingPart) {
@@ -35,7 +35,7 @@ func TestTheNextStartSaysThatTheDiskWasFull(t *testing.T) {
 		}
 		endedOnAFullDisk(t, dir)
 	case "end":
-		endOnAFullDisk(t, dir)
+		crashOnAFullDisk(t, dir)
 	default:
 		part := endingPartOf(t, t.TempDir(), "all")
 		part.SysProcAttr = &syscall.SysProcAttr{Unshareflags: syscall.CLONE_NEWNS}
@@ -65,8 +65,8 @@ func endingPartOf(t *testing.T, dir, part string) *exec.Cmd {
 	return command
 }
 
-// watched opens a program as the real one is: what the runtime says at its end is written down.
-func watched(t *testing.T, folder string) *Program {
+// openWithCrashReporting opens a program that records the runtime's crash output, as the real one does.
+func openWithCrashReporting(t *testing.T, folder string) *Program {
 	t.Helper()
 	p, err := openWith(t, Config{
 		Data: folder, Version: "test", Listen: "127.0.0.1:0", Log: slog.New(slog.DiscardHandler),
@@ -80,7 +80,7 @@ func watched(t *testing.T, folder string) *Program {
 
 func endedOnAFullDisk(t *testing.T, dir string) {
 	folder := filepath.Join(dir, "data")
-	shutAt(t, founded(t, folder))
+	closeProgram(t, foundSite(t, folder))
 	said, err := endingPartOf(t, dir, "end").CombinedOutput()
 	if err == nil || !strings.Contains(string(said), "SIGBUS") {
 		t.Fatalf("the program does not end on a full disk: %v, %s", err, said)
@@ -88,7 +88,7 @@ func endedOnAFullDisk(t *testing.T, dir string) {
 	if err := os.Remove(filepath.Join(dir, "ballast")); err != nil {
 		t.Fatal(err)
 	}
-	p := watched(t, folder)
+	p := openWithCrashReporting(t, folder)
 	if check := checkNamed(t, p, checkCrashedDiskFull); check.OK || !strings.Contains(check.Sentence, "disk was full") {
 		t.Errorf("the next start says %+v", check)
 	}
@@ -96,18 +96,18 @@ func endedOnAFullDisk(t *testing.T, dir string) {
 	if err != nil || !strings.Contains(string(kept), "SIGBUS") || strings.Contains(string(kept), "\x00") {
 		t.Errorf("what the runtime said is not kept: %v, %q", err, kept)
 	}
-	shutAt(t, p)
-	p = watched(t, folder)
-	defer shutAt(t, p)
+	closeProgram(t, p)
+	p = openWithCrashReporting(t, folder)
+	defer closeProgram(t, p)
 	if check := checkNamed(t, p, checkCrashedDiskFull); check.Name != "" {
 		t.Errorf("after an end in order it says %+v", check)
 	}
 }
 
-// endOnAFullDisk writes through a map of a file with holes when other programs have just taken all the room.
-func endOnAFullDisk(t *testing.T, dir string) {
-	p := watched(t, filepath.Join(dir, "data"))
-	defer shutAt(t, p)
+// crashOnAFullDisk writes to a memory-mapped sparse file after other programs have filled the disk.
+func crashOnAFullDisk(t *testing.T, dir string) {
+	p := openWithCrashReporting(t, filepath.Join(dir, "data"))
+	defer closeProgram(t, p)
 	const bytes = 1 << 20
 	sparse, err := os.Create(filepath.Join(dir, "sparse"))
 	if err == nil {
@@ -133,7 +133,7 @@ func endOnAFullDisk(t *testing.T, dir string) {
 	t.Fatal("it wrote without room")
 }
 
-// notChecked says, in the test's own output and in the file that build/test.sh shows, what this computer does not allow to be checked.
+// notChecked reports, in the test's output and in the file that build/test.sh shows, a check that this computer does not allow.
 func notChecked(t *testing.T, what string) {
 	t.Helper()
 	t.Log("NOT CHECKED: " + what)

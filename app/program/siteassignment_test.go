@@ -20,8 +20,8 @@ const (
 	marker = "Zanzibarquagga"
 )
 
-// writeThere saves a ticket in Berlin's space with a file, and gives both.
-func writeThere(t *testing.T, p *Program) (record.ID, record.Hash) {
+// createBerlinTicket saves a ticket with an attachment in Berlin's space, and returns both.
+func createBerlinTicket(t *testing.T, p *Program) (record.ID, record.Hash) {
 	t.Helper()
 	s := p.currentSite()
 	file, _, err := s.store.Blobs().Put(t.Context(), strings.NewReader("A file about "+marker))
@@ -43,8 +43,8 @@ func writeThere(t *testing.T, p *Program) (record.ID, record.Hash) {
 	return id, file
 }
 
-// sitesAre makes the sites of other's device those given beside its own.
-func sitesAre(t *testing.T, p, other *Program, op record.Op, code string) {
+// assignSites assigns the device of other to the given sites besides its own.
+func assignSites(t *testing.T, p, other *Program, op record.Op, code string) {
 	t.Helper()
 	device := identity.DeviceRecord(other.folder.Device.ID())
 	m := record.Mutation{Op: op, Field: identity.FieldSites, Value: record.Text(code)}
@@ -66,12 +66,12 @@ func finds(t *testing.T, p *Program, text string) bool {
 
 // TestADeviceReceivesOnlyItsSites is scenario 26, with a site that is joined and left while the program runs.
 func TestADeviceReceivesOnlyItsSites(t *testing.T) {
-	p := founded(t, t.TempDir())
-	defer shutAt(t, p)
+	p := foundSite(t, t.TempDir())
+	defer closeProgram(t, p)
 	folder := t.TempDir()
-	other := joined(t, p, folder)
-	defer func() { shutAt(t, other) }()
-	ticket, file := writeThere(t, p)
+	other := joinDesktop(t, p, folder)
+	defer func() { closeProgram(t, other) }()
+	ticket, file := createBerlinTicket(t, p)
 	agreed := func(at *Program, id record.ID) func() bool {
 		return func() bool {
 			state, err := at.currentSite().store.Committed(id)
@@ -79,7 +79,7 @@ func TestADeviceReceivesOnlyItsSites(t *testing.T) {
 		}
 	}
 	waittest.True(t, "the ticket to be committed", agreed(p, ticket))
-	sitesAre(t, p, other, record.OpAdd, "HAM") // a change that other hears of: what came before it had its time too
+	assignSites(t, p, other, record.OpAdd, "HAM") // a change that other hears of: what came before it had its time too
 	waittest.Equal(t, "the number of the desktop's sites", 2, func() int {
 		return len(other.currentSite().replica.Trust.Identity().Sites)
 	})
@@ -87,7 +87,7 @@ func TestADeviceReceivesOnlyItsSites(t *testing.T) {
 		t.Fatal("a device holds what belongs to a site that is not its own")
 	}
 
-	sitesAre(t, p, other, record.OpAdd, "BER")
+	assignSites(t, p, other, record.OpAdd, "BER")
 	waittest.True(t, "the ticket, its search entry and its file to arrive", func() bool {
 		return agreed(other, ticket)() && finds(t, other, marker) && other.currentSite().store.Blobs().Has(file)
 	})
@@ -95,8 +95,8 @@ func TestADeviceReceivesOnlyItsSites(t *testing.T) {
 	if err := other.Services().Sync.Pause(); err != nil {
 		t.Fatal(err)
 	}
-	own, _ := writeThere(t, other)
-	sitesAre(t, p, other, record.OpRemove, "BER")
+	own, _ := createBerlinTicket(t, other)
+	assignSites(t, p, other, record.OpRemove, "BER")
 	if err := other.Services().Sync.Resume(); err != nil {
 		t.Fatal(err)
 	}
@@ -125,12 +125,12 @@ func TestADeviceReceivesOnlyItsSites(t *testing.T) {
 
 // TestADeviceIsForASiteAgain lets a device write in a site, leave it and come back: it sees again what it wrote there, and goes on writing.
 func TestADeviceIsForASiteAgain(t *testing.T) {
-	p := founded(t, t.TempDir())
-	defer shutAt(t, p)
+	p := foundSite(t, t.TempDir())
+	defer closeProgram(t, p)
 	folder := t.TempDir()
-	other := joined(t, p, folder)
-	defer func() { shutAt(t, other) }()
-	sitesAre(t, p, other, record.OpAdd, "BER")
+	other := joinDesktop(t, p, folder)
+	defer func() { closeProgram(t, other) }()
+	assignSites(t, p, other, record.OpAdd, "BER")
 	waittest.Equal(t, "the number of the desktop's sites", 2, func() int {
 		return len(other.currentSite().replica.Trust.Identity().Sites)
 	})
@@ -141,16 +141,16 @@ func TestADeviceIsForASiteAgain(t *testing.T) {
 			seen(p, written[len(written)-1])
 	}
 	for range 3 {
-		ticket, _ := writeThere(t, other)
+		ticket, _ := createBerlinTicket(t, other)
 		written = append(written, ticket)
 		waittest.True(t, "the ticket to be committed", agreed)
 
-		sitesAre(t, p, other, record.OpRemove, "BER")
+		assignSites(t, p, other, record.OpRemove, "BER")
 		waittest.For(t, "the desktop to drop the site and its ticket", func() (any, bool) {
 			sites := other.currentSite().replica.Trust.Identity().Sites
 			return sites, len(sites) == 1 && !seen(other, ticket)
 		})
-		sitesAre(t, p, other, record.OpAdd, "BER")
+		assignSites(t, p, other, record.OpAdd, "BER")
 		waittest.True(t, "the ticket to be committed again", agreed)
 	}
 	if err := other.Close(); err != nil {

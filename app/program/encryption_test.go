@@ -31,20 +31,20 @@ const (
 	secret     = "Zweitschlüssel liegt unter der Fussmatte"
 )
 
-// keyring is one in memory; down makes it unreachable.
-type keyring struct {
+// memoryKeyring is a keyring in memory; down makes it unreachable.
+type memoryKeyring struct {
 	secrets map[string]string
 	down    error
 }
 
-func (k *keyring) Get(name string) (string, error) {
+func (k *memoryKeyring) Get(name string) (string, error) {
 	if found, ok := k.secrets[name]; ok || k.down != nil {
 		return found, k.down
 	}
 	return "", vault.ErrNoSecret
 }
 
-func (k *keyring) Set(name, secret string) error {
+func (k *memoryKeyring) Set(name, secret string) error {
 	if k.down == nil {
 		k.secrets[name] = secret
 	}
@@ -56,15 +56,15 @@ func tryOpen(t *testing.T, folder string, keys datafolder.Keys) (*Program, error
 	return openWith(t, Config{Data: folder, Version: "test", Listen: "127.0.0.1:0", Keys: keys, Log: slog.New(slog.DiscardHandler)})
 }
 
-// encrypted founds a site in an encrypted folder, with one ticket.
-func encrypted(t *testing.T, keys datafolder.Keys) (folder, recovery string, made record.ID) {
+// foundEncrypted founds a site with one ticket in an encrypted folder.
+func foundEncrypted(t *testing.T, keys datafolder.Keys) (folder, recovery string, made record.ID) {
 	t.Helper()
 	folder = t.TempDir()
 	p, err := tryOpen(t, folder, keys)
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer shutAt(t, p)
+	defer closeProgram(t, p)
 	// What is typed into the first run lies in the clear until the folder has its key.
 	if err := p.Drafts().Keep(drafts.Draft{Key: "setup-start", Value: []byte(`"` + secret + `"`)}, drafts.Turn{Page: "page", Number: 1}); err != nil {
 		t.Fatal(err)
@@ -73,18 +73,18 @@ func encrypted(t *testing.T, keys datafolder.Keys) (folder, recovery string, mad
 	if err != nil || recovery == "" {
 		t.Fatalf("founding gives the recovery code %q: %v", recovery, err)
 	}
-	return folder, recovery, report(t, p)
+	return folder, recovery, createTicket(t, p)
 }
 
-// ticketOf is the wish for a ticket that lacks nothing.
+// ticketOf returns the request for a ticket with all required fields.
 func ticketOf(p *Program) desk.Creation {
 	return desk.Creation{Kind: ticket.Incident, Fields: map[string]record.Value{
 		"title": record.Text(secret), "caller": record.Ref(p.site.actor().Person), "channel": record.Text("phone"),
 	}}
 }
 
-// report makes a ticket and waits until it is agreed.
-func report(t *testing.T, p *Program) record.ID {
+// createTicket creates a ticket and waits until it is committed.
+func createTicket(t *testing.T, p *Program) record.ID {
 	t.Helper()
 	state, err := p.site.desk.Create(t.Context(), p.site.actor(), ticketOf(p))
 	if err != nil {
@@ -94,33 +94,33 @@ func report(t *testing.T, p *Program) record.ID {
 	return state.ID
 }
 
-// complete checks that keys open the folder with its ticket in it, and that the ticket is found by its words.
-func complete(t *testing.T, folder string, keys datafolder.Keys, made record.ID) {
+// checkOpens checks that keys open the folder, and that its ticket is there and found by search.
+func checkOpens(t *testing.T, folder string, keys datafolder.Keys, made record.ID) {
 	t.Helper()
 	p, err := tryOpen(t, folder, keys)
 	if err != nil {
 		t.Errorf("the folder does not open: %v", err)
 		return
 	}
-	defer shutAt(t, p)
+	defer closeProgram(t, p)
 	state, err := p.site.store.View(made)
 	if err != nil || state == nil || state.Shown("title").AsText() != secret {
 		t.Errorf("the ticket is %+v: %v", state, err)
 	}
 }
 
-// refused checks that keys do not open the folder, that a sentence says what to do, and that no file changes.
-func refused(t *testing.T, folder string, keys datafolder.Keys, code fault.Code, hint string) {
+// checkRefused checks that keys do not open the folder, that the error says what to do, and that no file changes.
+func checkRefused(t *testing.T, folder string, keys datafolder.Keys, code fault.Code, hint string) {
 	t.Helper()
-	before := files(t, folder)
+	before := readFolder(t, folder)
 	p, err := tryOpen(t, folder, keys)
 	if err == nil {
-		shutAt(t, p)
+		closeProgram(t, p)
 	}
 	if sentence := fault.SentenceOf(err); !fault.Is(err, code) || !strings.Contains(sentence, hint) {
 		t.Errorf("opening says %v, want %s and %q", err, code, hint)
 	}
-	after := files(t, folder)
+	after := readFolder(t, folder)
 	for name, content := range before {
 		if !bytes.Equal(content, after[name]) {
 			t.Errorf("a refusal changed %s", name)
@@ -131,8 +131,8 @@ func refused(t *testing.T, folder string, keys datafolder.Keys, code fault.Code,
 	}
 }
 
-// files reads a whole folder. What a running program removes meanwhile is left out.
-func files(t *testing.T, folder string) map[string][]byte {
+// readFolder reads a whole folder, skipping files that a running program removes meanwhile.
+func readFolder(t *testing.T, folder string) map[string][]byte {
 	t.Helper()
 	found := map[string][]byte{}
 	err := filepath.WalkDir(folder, func(path string, entry fs.DirEntry, err error) error {
@@ -150,11 +150,11 @@ func files(t *testing.T, folder string) map[string][]byte {
 	return found
 }
 
-// saying gives the files below folder that hold a part of the secret in the clear, or the id of one of the records.
-func saying(t *testing.T, folder string, records ...record.ID) []string {
+// filesLeaking returns the files below folder that hold part of the secret in plain text, or the id of one of the records.
+func filesLeaking(t *testing.T, folder string, records ...record.ID) []string {
 	t.Helper()
 	var found []string
-	for name, content := range files(t, folder) {
+	for name, content := range readFolder(t, folder) {
 		lower := bytes.ToLower(content)
 		of := func(id record.ID) bool {
 			return bytes.Contains(content, id[:]) || bytes.Contains(lower, []byte(id.String()))
@@ -167,42 +167,42 @@ func saying(t *testing.T, folder string, records ...record.ID) []string {
 	return found
 }
 
-// TestAnEncryptedFolderSaysNothing looks through the whole folder: while the program runs, with a ticket in its search index and a table on its way in, which
-// is what a crash leaves too, and once it is closed.
+// TestAnEncryptedFolderSaysNothing searches the whole folder for plain text: while the program runs with an indexed ticket and a
+// pending import, which is also what a crash leaves, and after it has closed.
 func TestAnEncryptedFolderSaysNothing(t *testing.T) {
 	plain := t.TempDir()
-	p := founded(t, plain)
-	made := work(t, p)
-	found := saying(t, plain, made)
+	p := foundSite(t, plain)
+	made := leaveTraces(t, p)
+	found := filesLeaking(t, plain, made)
 	in := func(part string) bool {
 		return slices.ContainsFunc(found, func(name string) bool { return strings.HasPrefix(name, filepath.Join(plain, part)) })
 	}
 	if !in("store") || !in("search") || !in(draftsFolder) {
 		t.Errorf("a plain folder holds the ticket in the clear in %v only: this test would not notice", found)
 	}
-	shutAt(t, p)
+	closeProgram(t, p)
 
 	keys := datafolder.Keys{Passphrase: passphrase}
-	folder, _, first := encrypted(t, keys)
+	folder, _, first := foundEncrypted(t, keys)
 	p, err := tryOpen(t, folder, keys)
 	if err != nil {
 		t.Fatal(err)
 	}
-	second := work(t, p)
-	if found := saying(t, folder, first, second); len(found) > 0 {
+	second := leaveTraces(t, p)
+	if found := filesLeaking(t, folder, first, second); len(found) > 0 {
 		t.Errorf("while the program runs, a ticket stands in the clear in %v", found)
 	}
-	shutAt(t, p)
-	complete(t, folder, keys, first)
-	if found := saying(t, folder, first, second); len(found) > 0 {
+	closeProgram(t, p)
+	checkOpens(t, folder, keys, first)
+	if found := filesLeaking(t, folder, first, second); len(found) > 0 {
 		t.Errorf("a ticket stands in the clear in %v", found)
 	}
 }
 
-// work makes a ticket, waits until it is in the search index, types on it without saving, and has a table checked that could be imported now.
-func work(t *testing.T, p *Program) record.ID {
+// leaveTraces creates a ticket, waits until it is indexed, leaves an unsaved draft on it, and prepares an import.
+func leaveTraces(t *testing.T, p *Program) record.ID {
 	t.Helper()
-	made := report(t, p)
+	made := createTicket(t, p)
 	waittest.For(t, "the ticket to be searchable", func() (any, bool) {
 		hits, err := p.site.index.Search(t.Context(), search.Request{Text: "fussmatte", Limit: 5})
 		return hits, err == nil && slices.ContainsFunc(hits, func(hit search.Hit) bool { return hit.ID == made })
@@ -210,7 +210,7 @@ func work(t *testing.T, p *Program) record.ID {
 	if err := p.site.index.Settle(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	typing(t, p, made, "title", secret)
+	saveDraftText(t, p, made, "title", secret)
 	imports, table := p.Services().Exchange, []byte("title\n"+secret+"\n")
 	x, err := imports.Begin(t.Context(), api.ImportWish{As: "csv", Name: "keys.csv", Size: int64(len(table))})
 	if err != nil {
@@ -225,7 +225,7 @@ func work(t *testing.T, p *Program) record.ID {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if plan := came(t, imports, x.ID, "planned").Plan; plan.Create[ticket.Incident] != 1 || !slices.Equal(plan.Samples, []string{secret}) {
+	if plan := waitForImportState(t, imports, x.ID, "planned").Plan; plan.Create[ticket.Incident] != 1 || !slices.Equal(plan.Samples, []string{secret}) {
 		t.Errorf("the table on its way in is read as %+v", plan)
 	}
 	if on, err := os.ReadDir(filepath.Join(p.DataFolder(), "incoming")); err != nil || len(on) != 1 {
@@ -236,7 +236,7 @@ func work(t *testing.T, p *Program) record.ID {
 
 func TestSearchInAnEncryptedFolder(t *testing.T) {
 	keys := datafolder.Keys{Passphrase: passphrase}
-	folder, _, made := encrypted(t, keys)
+	folder, _, made := foundEncrypted(t, keys)
 	left := filepath.Join(folder, "search", "left over by a power cut")
 	if err := errors.Join(os.MkdirAll(filepath.Dir(left), 0o700), os.WriteFile(left, []byte(secret), 0o600)); err != nil {
 		t.Fatal(err)
@@ -252,56 +252,57 @@ func TestSearchInAnEncryptedFolder(t *testing.T) {
 	if _, err := os.Stat(left); !errors.Is(err, fs.ErrNotExist) {
 		t.Errorf("the index of the last start is there: %v", err)
 	}
-	shutAt(t, p)
-	if found := saying(t, folder); len(found) > 0 {
+	closeProgram(t, p)
+	if found := filesLeaking(t, folder); len(found) > 0 {
 		t.Errorf("the ticket stands in the clear in %v", found)
 	}
 }
 
 func TestKeyringMissingOrChanged(t *testing.T) {
-	ring := &keyring{secrets: map[string]string{}}
-	folder, recovery, made := encrypted(t, datafolder.Keys{Keyring: ring})
-	complete(t, folder, datafolder.Keys{Keyring: ring}, made)
-	refused(t, folder, datafolder.Keys{}, vault.KeyringMissing, "recovery code")
-	refused(t, folder, datafolder.Keys{Keyring: &keyring{down: errors.New("no bus")}}, vault.KeyringMissing, "recovery code")
-	changed := &keyring{secrets: map[string]string{}}
-	refused(t, folder, datafolder.Keys{Keyring: changed}, vault.KeyringChanged, "recovery code")
-	complete(t, folder, datafolder.Keys{Recovery: recovery}, made)
-	complete(t, folder, datafolder.Keys{Keyring: changed, Recovery: recovery}, made)
-	complete(t, folder, datafolder.Keys{Keyring: changed}, made)
+	ring := &memoryKeyring{secrets: map[string]string{}}
+	folder, recovery, made := foundEncrypted(t, datafolder.Keys{Keyring: ring})
+	checkOpens(t, folder, datafolder.Keys{Keyring: ring}, made)
+	checkRefused(t, folder, datafolder.Keys{}, vault.KeyringMissing, "recovery code")
+	checkRefused(t, folder, datafolder.Keys{Keyring: &memoryKeyring{down: errors.New("no bus")}}, vault.KeyringMissing, "recovery code")
+	changed := &memoryKeyring{secrets: map[string]string{}}
+	checkRefused(t, folder, datafolder.Keys{Keyring: changed}, vault.KeyringChanged, "recovery code")
+	checkOpens(t, folder, datafolder.Keys{Recovery: recovery}, made)
+	checkOpens(t, folder, datafolder.Keys{Keyring: changed, Recovery: recovery}, made)
+	checkOpens(t, folder, datafolder.Keys{Keyring: changed}, made)
 }
 
 func TestPassphraseWrong(t *testing.T) {
-	folder, recovery, made := encrypted(t, datafolder.Keys{Passphrase: passphrase})
-	refused(t, folder, datafolder.Keys{}, vault.PassphraseMissing, "HOLDFAST_PASSPHRASE")
-	refused(t, folder, datafolder.Keys{Passphrase: "another horse, stapled"}, vault.PassphraseWrong, "recovery code")
-	refused(t, folder, datafolder.Keys{Recovery: strings.Repeat("0", 32)}, vault.RecoveryWrong, "typing mistake")
-	complete(t, folder, datafolder.Keys{Passphrase: passphrase}, made)
-	refused(t, folder, datafolder.Keys{Passphrase: "another horse, stapled", Recovery: recovery}, vault.PassphraseUnconfirmed, "HOLDFAST_PASSPHRASE_AGAIN")
-	refused(
+	folder, recovery, made := foundEncrypted(t, datafolder.Keys{Passphrase: passphrase})
+	checkRefused(t, folder, datafolder.Keys{}, vault.PassphraseMissing, "HOLDFAST_PASSPHRASE")
+	checkRefused(t, folder, datafolder.Keys{Passphrase: "another horse, stapled"}, vault.PassphraseWrong, "recovery code")
+	checkRefused(t, folder, datafolder.Keys{Recovery: strings.Repeat("0", 32)}, vault.RecoveryWrong, "typing mistake")
+	checkOpens(t, folder, datafolder.Keys{Passphrase: passphrase}, made)
+	checkRefused(t, folder, datafolder.Keys{Passphrase: "another horse, stapled", Recovery: recovery}, vault.PassphraseUnconfirmed, "HOLDFAST_PASSPHRASE_AGAIN")
+	checkRefused(
 		t,
 		folder,
 		datafolder.Keys{Passphrase: "another horse, stapled", Again: "another horse, stapeld", Recovery: recovery},
 		vault.PassphraseUnconfirmed,
 		"HOLDFAST_PASSPHRASE_AGAIN",
 	)
-	complete(t, folder, datafolder.Keys{Passphrase: "another horse, stapled", Again: "another horse, stapled", Recovery: recovery}, made)
-	complete(t, folder, datafolder.Keys{Passphrase: "another horse, stapled"}, made)
+	checkOpens(t, folder, datafolder.Keys{Passphrase: "another horse, stapled", Again: "another horse, stapled", Recovery: recovery}, made)
+	checkOpens(t, folder, datafolder.Keys{Passphrase: "another horse, stapled"}, made)
 }
 
-// Whoever has the disk must not be able to pose as the device, nor to open the authority that is sealed to it.
+// TestAStolenDiskCannotImpersonateTheDevice checks that the disk alone opens neither the device's key nor the authority that is sealed
+// to it.
 func TestAStolenDiskIsNoDevice(t *testing.T) {
 	keys := datafolder.Keys{Passphrase: passphrase}
-	folder, _, made := encrypted(t, keys)
+	folder, _, made := foundEncrypted(t, keys)
 	if _, err := enrol.LoadOrCreateDevice(filepath.Join(folder, "device", "key"), nil, rand.Reader); !fault.Is(err, enrol.DeviceKeySealed) {
 		t.Errorf("the device's key is read without the folder's: %v", err)
 	}
-	complete(t, folder, keys, made)
+	checkOpens(t, folder, keys, made)
 }
 
 func TestTheVaultIsLost(t *testing.T) {
 	keys := datafolder.Keys{Passphrase: passphrase}
-	folder, _, made := encrypted(t, keys)
+	folder, _, made := foundEncrypted(t, keys)
 	file := filepath.Join(folder, "device", "vault.json")
 	spare := file + ".copy"
 	for _, lost := range []string{file, spare} {
@@ -317,16 +318,16 @@ func TestTheVaultIsLost(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	complete(t, folder, keys, made)
+	checkOpens(t, folder, keys, made)
 }
 
 // TestNoKeyringForANewFolder: nothing is begun that cannot be opened again, and the person may go on without encryption.
 func TestNoKeyringForANewFolder(t *testing.T) {
-	p, err := tryOpen(t, t.TempDir(), datafolder.Keys{Keyring: &keyring{down: errors.New("no bus")}})
+	p, err := tryOpen(t, t.TempDir(), datafolder.Keys{Keyring: &memoryKeyring{down: errors.New("no bus")}})
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer shutAt(t, p)
+	defer closeProgram(t, p)
 	first := api.FirstSite{Name: "Lyon office", Code: "LYO", Person: "Ana", Encrypt: true}
 	if _, err := p.Found(t.Context(), first); !fault.Is(err, vault.KeyringMissing) || p.Services() != nil {
 		t.Errorf("founding without a keyring says %v", err)
@@ -338,8 +339,8 @@ func TestNoKeyringForANewFolder(t *testing.T) {
 }
 
 func TestJoiningWithEncryption(t *testing.T) {
-	host := founded(t, t.TempDir())
-	defer shutAt(t, host)
+	host := foundSite(t, t.TempDir())
+	defer closeProgram(t, host)
 	invite, err := host.Services().Sync.Invite(t.Context(), api.InviteWish{Role: "desktop", Hours: 1})
 	if err != nil {
 		t.Fatal(err)
@@ -353,7 +354,7 @@ func TestJoiningWithEncryption(t *testing.T) {
 	if _, err := without.Join(t.Context(), joining); !fault.Is(err, vault.KeyringMissing) {
 		t.Errorf("joining without a keyring says %v", err)
 	}
-	shutAt(t, without)
+	closeProgram(t, without)
 	p, err := tryOpen(t, folder, datafolder.Keys{Passphrase: passphrase})
 	if err != nil {
 		t.Fatal(err)
@@ -362,11 +363,11 @@ func TestJoiningWithEncryption(t *testing.T) {
 	if err != nil || recovery == "" {
 		t.Fatalf("joining gives the recovery code %q: %v", recovery, err)
 	}
-	made := report(t, host)
+	made := createTicket(t, host)
 	waittest.True(t, "the ticket to arrive", func() bool { return known(p, made) })
-	shutAt(t, p)
-	complete(t, folder, datafolder.Keys{Recovery: recovery}, made)
-	if found := saying(t, folder); len(found) > 0 {
+	closeProgram(t, p)
+	checkOpens(t, folder, datafolder.Keys{Recovery: recovery}, made)
+	if found := filesLeaking(t, folder); len(found) > 0 {
 		t.Errorf("the ticket stands in the clear in %v", found)
 	}
 }

@@ -12,10 +12,11 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// A creation went with a disk; what its record's readers wrote afterwards says why it waits, and lets go of what waits behind it.
+// TestAnEditOfALostRecordIsExplainedAndCanBeDiscarded loses a record's creation with a disk. A later edit of the record says why it
+// waits, and discarding it releases the edits behind it.
 func TestAChangeOfARecordThatIsGoneSaysSoAndIsGivenUp(t *testing.T) {
-	p := founded(t, t.TempDir())
-	defer shutAt(t, p)
+	p := foundSite(t, t.TempDir())
+	defer closeProgram(t, p)
 	waitCommitted(t, p)
 	gone, kept := uuid.Must(uuid.NewV7()), uuid.Must(uuid.NewV7())
 	lyon := record.SiteSpace("LYO")
@@ -35,7 +36,7 @@ func TestAChangeOfARecordThatIsGoneSaysSoAndIsGivenUp(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	waiting := asked[api.Waiting](t, p, http.MethodGet, "/sync/waiting", nil)
+	waiting := callAPIAndDecode[api.Waiting](t, p, http.MethodGet, "/sync/waiting", nil)
 	if len(waiting.Edits) != 2 {
 		t.Fatalf("waiting are %+v", waiting)
 	}
@@ -47,10 +48,10 @@ func TestAChangeOfARecordThatIsGoneSaysSoAndIsGivenUp(t *testing.T) {
 		t.Errorf("the second says %+v", second)
 	}
 	giveUp := func(edit string) map[string]any { return map[string]any{"edits": []string{edit}} }
-	if answer := ask(t, p, http.MethodPost, "/sync/give-up", giveUp(second.Edit)); answer.Code != http.StatusConflict {
+	if answer := callAPI(t, p, http.MethodPost, "/sync/give-up", giveUp(second.Edit)); answer.Code != http.StatusConflict {
 		t.Errorf("what waits for nothing that is gone is given up: %s", answer.Body)
 	}
-	asked[api.Waiting](t, p, http.MethodPost, "/sync/give-up", giveUp(first.Edit))
+	callAPIAndDecode[api.Waiting](t, p, http.MethodPost, "/sync/give-up", giveUp(first.Edit))
 	waitCommitted(t, p)
 	if state, err := p.site.store.Committed(kept); err != nil || state == nil {
 		t.Errorf("what waited behind it is %v, %v", state, err)
@@ -58,28 +59,28 @@ func TestAChangeOfARecordThatIsGoneSaysSoAndIsGivenUp(t *testing.T) {
 	if o, found := p.site.store.Outcome(ids[0]); !found || o.Result != record.Parked {
 		t.Errorf("the outcome is %+v", o)
 	}
-	if review := asked[api.Review](t, p, http.MethodGet, "/conflicts", nil); review.Total != 0 {
+	if review := callAPIAndDecode[api.Review](t, p, http.MethodGet, "/conflicts", nil); review.Total != 0 {
 		t.Errorf("it is still to be looked at: %+v", review)
 	}
 }
 
 func TestACareTellsWhatMakesAClusterRecoverable(t *testing.T) {
-	p := founded(t, t.TempDir())
-	defer shutAt(t, p)
-	care := asked[api.Care](t, p, http.MethodGet, "/sync/care", nil)
+	p := foundSite(t, t.TempDir())
+	defer closeProgram(t, p)
+	care := callAPIAndDecode[api.Care](t, p, http.MethodGet, "/sync/care", nil)
 	if care.RecoveryKey != nil || care.Backup != nil || !care.MakesKeys || !care.MayManage || !care.Node || len(care.Recoveries) > 0 || care.BackupFile == "" {
 		t.Errorf("a new site's care is %+v", care)
 	}
-	if key := asked[api.RecoveryKey](t, p, http.MethodPost, "/sync/recovery-key", nil); key.Key == "" {
+	if key := callAPIAndDecode[api.RecoveryKey](t, p, http.MethodPost, "/sync/recovery-key", nil); key.Key == "" {
 		t.Error("the key is empty")
 	}
 	file := filepath.Join(t.TempDir(), "first.age")
-	asked[api.Backup](t, p, http.MethodPost, "/sync/backup", map[string]string{"file": file})
-	care = asked[api.Care](t, p, http.MethodGet, "/sync/care", nil)
+	callAPIAndDecode[api.Backup](t, p, http.MethodPost, "/sync/backup", map[string]string{"file": file})
+	care = callAPIAndDecode[api.Care](t, p, http.MethodGet, "/sync/care", nil)
 	if care.RecoveryKey == nil || care.Backup == nil || care.Backup.File != file || filepath.Dir(care.BackupFile) != filepath.Dir(file) {
 		t.Errorf("a site's care with a key and a backup is %+v", care)
 	}
-	for _, check := range asked[api.Status](t, p, http.MethodGet, "/status", nil).Checks {
+	for _, check := range callAPIAndDecode[api.Status](t, p, http.MethodGet, "/status", nil).Checks {
 		if !check.OK {
 			t.Errorf("%s: %s", check.Name, check.Sentence)
 		}
@@ -87,15 +88,15 @@ func TestACareTellsWhatMakesAClusterRecoverable(t *testing.T) {
 }
 
 func TestADesktopTellsOfTheNodesThatItSees(t *testing.T) {
-	p := founded(t, t.TempDir())
-	defer shutAt(t, p)
-	other := joined(t, p, t.TempDir())
-	defer shutAt(t, other)
+	p := foundSite(t, t.TempDir())
+	defer closeProgram(t, p)
+	other := joinDesktop(t, p, t.TempDir())
+	defer closeProgram(t, other)
 	waittest.For(t, "one healthy node with a name", func() (any, bool) {
-		members := asked[api.Members](t, other, http.MethodGet, "/sync/members", nil)
+		members := callAPIAndDecode[api.Members](t, other, http.MethodGet, "/sync/members", nil)
 		return members, members.Seen && len(members.Members) == 1 && members.Members[0].Healthy && members.Members[0].Name != ""
 	})
-	if members := asked[api.Members](t, p, http.MethodGet, "/sync/members", nil); members.Seen {
+	if members := callAPIAndDecode[api.Members](t, p, http.MethodGet, "/sync/members", nil); members.Seen {
 		t.Errorf("who agrees tells %+v", members)
 	}
 }

@@ -16,7 +16,7 @@ import (
 // configurationFolders are the parts of a data folder that hold the configuration: the repository, and copies of its branches.
 var configurationFolders = []string{"configuration.git", "configuration" + config.KeptEnding}
 
-// asPowerCuts are what a power cut makes of a file that was not synced.
+// asPowerCuts are the kinds of damage that a power cut does to a file that was not synced.
 var asPowerCuts = map[string]func(file string) error{
 	"emptied": func(file string) error { return os.Truncate(file, 0) },
 	"missing": os.Remove,
@@ -36,27 +36,28 @@ var asPowerCuts = map[string]func(file string) error{
 	},
 }
 
-// withDraft founds a site with one publication and a draft of two changes above it, and gives a folder with its configuration as it is then.
-func withDraft(t *testing.T) (p *Program, folder string) {
+// foundWithDraft founds a site with one publication and a draft of two changes on top, and returns a folder with a copy of that
+// configuration.
+func foundWithDraft(t *testing.T) (p *Program, folder string) {
 	t.Helper()
 	data := t.TempDir()
-	p = founded(t, data)
-	t.Cleanup(func() { shutAt(t, p) })
-	write(t, p, "runbooks/site-cut-off.md", runbook)
+	p = foundSite(t, data)
+	t.Cleanup(func() { closeProgram(t, p) })
+	appendToDraftFile(t, p, "runbooks/site-cut-off.md", runbook)
 	publish(t, p)
-	write(t, p, "runbooks/site-cut-off.md", "\nThen ask the tower.\n")
-	write(t, p, "categories.yaml", category)
+	appendToDraftFile(t, p, "runbooks/site-cut-off.md", "\nThen ask the tower.\n")
+	appendToDraftFile(t, p, "categories.yaml", category)
 	folder = t.TempDir()
 	for _, part := range configurationFolders {
-		if err := os.Rename(asWritten(t, filepath.Join(data, part)), filepath.Join(folder, part)); err != nil {
+		if err := os.Rename(copyWithTimes(t, filepath.Join(data, part)), filepath.Join(folder, part)); err != nil {
 			t.Fatal(err)
 		}
 	}
 	return p, folder
 }
 
-// asWritten copies a folder with the times of its files, which tell what was written last.
-func asWritten(t *testing.T, folder string) string {
+// copyWithTimes copies a folder with its modification times, which show what was written last.
+func copyWithTimes(t *testing.T, folder string) string {
 	t.Helper()
 	to := filepath.Join(t.TempDir(), "copied")
 	if err := os.CopyFS(to, os.DirFS(folder)); err != nil {
@@ -74,8 +75,8 @@ func asWritten(t *testing.T, folder string) string {
 	return to
 }
 
-// reopened opens the configuration in a folder, with the records of p.
-func reopened(t *testing.T, p *Program, folder string) *configsync.Service {
+// reopenConfiguration opens the configuration repository in a folder, with the store of p.
+func reopenConfiguration(t *testing.T, p *Program, folder string) *configsync.Service {
 	t.Helper()
 	there := p.site.configsyncConfig()
 	there.Dir = filepath.Join(folder, "configuration.git")
@@ -101,8 +102,8 @@ func filesIn(t *testing.T, folder string) []string {
 	return files
 }
 
-// what a person has of the configuration: the version in force, and the draft.
-func had(t *testing.T, c *configsync.Service) (published config.Hash, draft config.Tree) {
+// configurationState returns the version in force and the draft.
+func configurationState(t *testing.T, c *configsync.Service) (published config.Hash, draft config.Tree) {
 	t.Helper()
 	head, err := c.Repository().Head(config.Draft)
 	if err == nil {
@@ -115,15 +116,15 @@ func had(t *testing.T, c *configsync.Service) (published config.Hash, draft conf
 }
 
 func TestAnyDamagedFileOfTheConfigurationIsMended(t *testing.T) {
-	p, folder := withDraft(t)
-	published, draft := had(t, p.site.config)
+	p, folder := foundWithDraft(t)
+	published, draft := configurationState(t, p.site.config)
 	same := func(t *testing.T, cut, how string) {
 		t.Helper()
-		c := reopened(t, p, cut)
+		c := reopenConfiguration(t, p, cut)
 		if err := c.VerifyAndRepair(t.Context()); err != nil {
 			t.Fatalf("%s: %v", how, err)
 		}
-		commit, now := had(t, c)
+		commit, now := configurationState(t, c)
 		if commit != published || len(configsync.EditsBetween(draft, now)) > 0 {
 			t.Errorf("%s: %s is in force, not %s, and the draft differs in %d files", how, commit, published, len(configsync.EditsBetween(draft, now)))
 		}
@@ -144,7 +145,7 @@ func TestAnyDamagedFileOfTheConfigurationIsMended(t *testing.T) {
 				if strings.Contains(name, "objects") && i%len(asPowerCuts) != turn {
 					continue // there are many objects, and each is damaged in one way
 				}
-				cut := asWritten(t, folder)
+				cut := copyWithTimes(t, folder)
 				if err := damage(filepath.Join(cut, name)); err != nil {
 					t.Fatal(err)
 				}
@@ -155,12 +156,12 @@ func TestAnyDamagedFileOfTheConfigurationIsMended(t *testing.T) {
 	for _, part := range configurationFolders {
 		t.Run(part, func(t *testing.T) {
 			t.Parallel()
-			cut := asWritten(t, folder)
+			cut := copyWithTimes(t, folder)
 			if err := os.RemoveAll(filepath.Join(cut, part)); err != nil {
 				t.Fatal(err)
 			}
 			same(t, cut, part+" is gone")
-			cut = asWritten(t, folder)
+			cut = copyWithTimes(t, folder)
 			if err := os.RemoveAll(filepath.Join(cut, part)); err != nil {
 				t.Fatal(err)
 			}
@@ -172,10 +173,10 @@ func TestAnyDamagedFileOfTheConfigurationIsMended(t *testing.T) {
 	}
 }
 
-// Folders of older programs have no copies of the branches: of a draft, its files stay as far as they can be read.
+// Folders of older releases have no backup copies of the branches. A draft keeps the files that can still be read.
 func TestADraftWithoutACopyIsKeptAsFarAsItCanBeRead(t *testing.T) {
-	p, folder := withDraft(t)
-	published, draft := had(t, p.site.config)
+	p, folder := foundWithDraft(t)
+	published, draft := configurationState(t, p.site.config)
 	head, err := p.site.config.Repository().Head(config.Draft)
 	if err != nil {
 		t.Fatal(err)
@@ -186,8 +187,8 @@ func TestADraftWithoutACopyIsKeptAsFarAsItCanBeRead(t *testing.T) {
 	if err := os.Truncate(filepath.Join(folder, configurationFolders[0], "objects", string(head[:2]), string(head[2:])), 0); err != nil {
 		t.Fatal(err)
 	}
-	c := reopened(t, p, folder)
-	commit, now := had(t, c)
+	c := reopenConfiguration(t, p, folder)
+	commit, now := configurationState(t, c)
 	if commit != published || len(configsync.EditsBetween(draft, now)) > 0 {
 		t.Errorf("%s is in force, not %s, and the draft differs in %d files", commit, published, len(configsync.EditsBetween(draft, now)))
 	}

@@ -10,14 +10,14 @@ import (
 	"holdfast/backend/core/waittest"
 )
 
-// TestTheNoticeOfADamagedDatabaseEndsWhenAllIsBack: it stayed until the next start, as if something were still missing.
+// TestTheNoticeOfADamagedDatabaseEndsWhenAllIsBack checks that the notice disappears without a restart.
 func TestTheNoticeOfADamagedDatabaseEndsWhenAllIsBack(t *testing.T) {
-	founder, folder := founded(t, t.TempDir()), t.TempDir()
-	defer shutAt(t, founder)
-	made := report(t, founder)
-	p := joined(t, founder, folder)
+	founder, folder := foundSite(t, t.TempDir()), t.TempDir()
+	defer closeProgram(t, founder)
+	made := createTicket(t, founder)
+	p := joinDesktop(t, founder, folder)
 	waittest.True(t, "the ticket to arrive", func() bool { return known(p, made) })
-	shutAt(t, p)
+	closeProgram(t, p)
 	tables, err := filepath.Glob(filepath.Join(folder, "store", "db", "*", "*.sst"))
 	if err != nil || len(tables) == 0 {
 		t.Fatalf("%v: %v", tables, err)
@@ -28,7 +28,7 @@ func TestTheNoticeOfADamagedDatabaseEndsWhenAllIsBack(t *testing.T) {
 		}
 	}
 	p = openAt(t, folder)
-	defer shutAt(t, p)
+	defer closeProgram(t, p)
 	aside, err := filepath.Glob(filepath.Join(folder, "store", "db", "*.damaged-*"))
 	if err != nil || len(aside) != 1 {
 		t.Fatalf("nothing was set aside: %v, %v", aside, err)
@@ -42,7 +42,7 @@ func TestTheNoticeOfADamagedDatabaseEndsWhenAllIsBack(t *testing.T) {
 
 func rebuiltNotice(t *testing.T, p *Program) string {
 	t.Helper()
-	status := asked[api.SyncStatus](t, p, "GET", "/sync", nil)
+	status := callAPIAndDecode[api.SyncStatus](t, p, "GET", "/sync", nil)
 	at := slices.IndexFunc(status.Notices, func(notice api.Check) bool { return notice.Name == "rebuilt" })
 	if at < 0 {
 		return ""

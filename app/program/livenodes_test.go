@@ -12,22 +12,23 @@ import (
 	"holdfast/backend/core/waittest"
 )
 
-// TestNobodyRecoversWhileNodesAnswer closes a desktop whose node is well, and tries to begin the cluster anew on it, and from a backup.
+// TestNobodyRecoversWhileNodesAnswer closes a desktop whose node is healthy, and tries to recover the cluster from the desktop and from
+// a backup.
 func TestNobodyRecoversWhileNodesAnswer(t *testing.T) {
-	p := founded(t, t.TempDir())
-	defer shutAt(t, p)
+	p := foundSite(t, t.TempDir())
+	defer closeProgram(t, p)
 	key, err := p.Services().Sync.RecoveryKey(t.Context(), false)
 	if err != nil {
 		t.Fatal(err)
 	}
 	folder := t.TempDir()
-	desktop := joined(t, p, folder)
+	desktop := joinDesktop(t, p, folder)
 	waittest.For(t, "the desktop to catch up", func() (any, bool) {
 		frontier := desktop.currentSite().store.Frontier("org")
 		return frontier, frontier == p.currentSite().store.Frontier("org")
 	})
-	shutAt(t, desktop)
-	if _, err := recovery.Recover(t.Context(), ForRecovery(quietly(folder)), recovery.RecoverOptions{Key: key}); !fault.Is(err, recovery.NodesAnswer) ||
+	closeProgram(t, desktop)
+	if _, err := recovery.Recover(t.Context(), ForRecovery(silentConfig(folder)), recovery.RecoverOptions{Key: key}); !fault.Is(err, recovery.NodesAnswer) ||
 		!strings.Contains(fault.SentenceOf(err), cluster.DefaultDeviceName()) {
 		t.Errorf("a recovery beside a node that answers: %v", err)
 	}
@@ -35,22 +36,22 @@ func TestNobodyRecoversWhileNodesAnswer(t *testing.T) {
 	if _, err := p.Services().Sync.Backup(t.Context(), file); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := recovery.Restore(t.Context(), ForRecovery(quietly(fresh)), recovery.RestoreOptions{File: file, Key: key}); !fault.Is(err, recovery.NodesAnswer) {
+	if _, err := recovery.Restore(t.Context(), ForRecovery(silentConfig(fresh)), recovery.RestoreOptions{File: file, Key: key}); !fault.Is(err, recovery.NodesAnswer) {
 		t.Errorf("a restore beside a node that answers: %v", err)
 	}
-	if done, err := recovery.Restore(t.Context(), ForRecovery(quietly(fresh)), recovery.RestoreOptions{File: file, Key: key, Anyway: true}); err != nil || done.Former != 1 {
+	if done, err := recovery.Restore(t.Context(), ForRecovery(silentConfig(fresh)), recovery.RestoreOptions{File: file, Key: key, Anyway: true}); err != nil || done.Former != 1 {
 		t.Errorf("a restore that is wanted all the same: %+v, %v", done, err)
 	}
-	if _, err := recovery.Recover(t.Context(), ForRecovery(quietly(folder)), recovery.RecoverOptions{Key: key, Anyway: true}); err != nil {
+	if _, err := recovery.Recover(t.Context(), ForRecovery(silentConfig(folder)), recovery.RecoverOptions{Key: key, Anyway: true}); err != nil {
 		t.Errorf("a recovery that is wanted all the same: %v", err)
 	}
 }
 
 func TestADeviceIsNamed(t *testing.T) {
-	p := founded(t, t.TempDir())
-	defer shutAt(t, p)
-	other := joined(t, p, t.TempDir())
-	defer shutAt(t, other)
+	p := foundSite(t, t.TempDir())
+	defer closeProgram(t, p)
+	other := joinDesktop(t, p, t.TempDir())
+	defer closeProgram(t, other)
 	id := other.folder.Device.ID().String()
 	if err := other.Services().Sync.Rename(t.Context(), id, "Mine"); !fault.Is(err, fault.Forbidden) {
 		t.Errorf("a technician may name devices: %v", err)
@@ -70,17 +71,17 @@ func TestADeviceIsNamed(t *testing.T) {
 }
 
 func TestANodeThatBelongsToTheClusterIsToldSo(t *testing.T) {
-	first := quietly(t.TempDir())
+	first := silentConfig(t.TempDir())
 	first.Role = Node
 	p, err := openWith(t, first)
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer shutAt(t, p)
+	defer closeProgram(t, p)
 	if _, err := p.Found(t.Context(), api.FirstSite{Name: "Lyon", Code: "LYO", BerlinCalendar: true}); err != nil {
 		t.Fatal(err)
 	}
-	config := quietly(t.TempDir())
+	config := silentConfig(t.TempDir())
 	config.Role = Node
 	node, err := openWith(t, config)
 	if err != nil {
@@ -89,7 +90,7 @@ func TestANodeThatBelongsToTheClusterIsToldSo(t *testing.T) {
 	if _, err := node.Join(t.Context(), api.Joining{Invite: inviteFor(t, p, "node")}); err != nil {
 		t.Fatal(err)
 	}
-	shutAt(t, node)
+	closeProgram(t, node)
 	if _, err := recovery.Rejoin(t.Context(), ForRecovery(config), inviteFor(t, p, "node"), func(string) {}); !fault.Is(err, fault.Conflict) {
 		t.Errorf("a node that nobody left behind: %v", err)
 	}

@@ -7,29 +7,30 @@ import (
 	"holdfast/backend/core/waittest"
 )
 
-// A site that was founded on a desktop takes in nodes as soon as it was started as one, keeps what it has, and goes on as a desktop afterwards.
+// TestASiteFoundedOnADesktopAcceptsNodes starts the founding desktop as a node. It accepts other nodes, keeps its data, and can run as
+// a desktop again afterwards.
 func TestASiteOfADesktopTakesInNodes(t *testing.T) {
-	first := quietly(t.TempDir())
-	p := founded(t, first.Data)
-	before := report(t, p)
+	first := silentConfig(t.TempDir())
+	p := foundSite(t, first.Data)
+	before := createTicket(t, p)
 	follower := t.TempDir()
-	desktop := joined(t, p, follower)
-	defer shutAt(t, desktop)
-	caughtUp(t, desktop, p)
-	shutAt(t, p)
+	desktop := joinDesktop(t, p, follower)
+	defer closeProgram(t, desktop)
+	waitCaughtUp(t, desktop, p)
+	closeProgram(t, p)
 
 	first.Role = Node
 	p, err := openWith(t, first)
 	if err != nil {
 		t.Fatal(err)
 	}
-	second := quietly(t.TempDir())
+	second := silentConfig(t.TempDir())
 	second.Role = Node
 	node, err := openWith(t, second)
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer shutAt(t, node)
+	defer closeProgram(t, node)
 	if _, err := node.Join(t.Context(), api.Joining{Invite: inviteFor(t, p, "node")}); err != nil {
 		t.Fatal(err)
 	}
@@ -48,14 +49,14 @@ func TestASiteOfADesktopTakesInNodes(t *testing.T) {
 	}
 	waittest.Equal(t, "the number of voters", 2, func() int { return voters(p) })
 	waitForRecord(t, node, before)
-	shutAt(t, p)
+	closeProgram(t, p)
 
 	first.Role = Desktop
 	if p, err = openWith(t, first); err != nil {
 		t.Fatal(err)
 	}
-	defer shutAt(t, p)
-	after := report(t, p)
+	defer closeProgram(t, p)
+	after := createTicket(t, p)
 	waitCommitted(t, p)
 	waitForRecord(t, node, after)
 	waitForRecord(t, desktop, after)

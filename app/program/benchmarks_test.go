@@ -25,7 +25,7 @@ import (
 	"holdfast/backend/itsm/ticket/tickettest"
 )
 
-// openWith is Open for tests. What they leave running is closed before its folder goes, into which it would write.
+// openWith is Open for tests. A program that is still running is closed before its folder is removed.
 func openWith(b testing.TB, config Config) (*Program, error) {
 	p, err := Open(b.Context(), config)
 	if err == nil {
@@ -49,14 +49,14 @@ func openAt(b testing.TB, folder string) *Program {
 	return p
 }
 
-func shutAt(b testing.TB, p *Program) {
+func closeProgram(b testing.TB, p *Program) {
 	b.Helper()
 	if err := p.Close(); err != nil {
 		b.Error(err)
 	}
 }
 
-func founded(b testing.TB, folder string) *Program {
+func foundSite(b testing.TB, folder string) *Program {
 	b.Helper()
 	p := openAt(b, folder)
 	if _, err := p.Found(b.Context(), api.FirstSite{Name: "Lyon office", Code: "LYO", Person: "Ana", BerlinCalendar: true}); err != nil {
@@ -65,13 +65,13 @@ func founded(b testing.TB, folder string) *Program {
 	return p
 }
 
-// joined enrols a new desktop at p.
-func joined(b testing.TB, p *Program, folder string) *Program {
+// joinDesktop enrols a new desktop at p.
+func joinDesktop(b testing.TB, p *Program, folder string) *Program {
 	b.Helper()
-	return joinedAs(b, p, folder, "Ben")
+	return joinDesktopAs(b, p, folder, "Ben")
 }
 
-func joinedAs(b testing.TB, p *Program, folder, person string) *Program {
+func joinDesktopAs(b testing.TB, p *Program, folder, person string) *Program {
 	b.Helper()
 	invite, err := p.Services().Sync.Invite(b.Context(), api.InviteWish{Role: "desktop", Hours: 1})
 	if err != nil {
@@ -113,18 +113,18 @@ func ticketDrafts(b testing.TB, from, count int, author record.ID) []record.Draf
 	return list
 }
 
-// written are tickets as long as people write them.
-func written(_ testing.TB, from, count int, author record.ID) []record.Draft {
+// realisticTickets returns tickets with texts as long as people write them.
+func realisticTickets(_ testing.TB, from, count int, author record.ID) []record.Draft {
 	return tickettest.Drafts(from, count, record.SiteSpace("LYO"), author)
 }
 
-// fill stores count short tickets and waits until they are agreed.
+// fill stores count short tickets and waits until they are committed.
 func fill(b testing.TB, p *Program, count int) {
 	b.Helper()
 	fillWith(b, p, 0, count, ticketDrafts)
 }
 
-// fillWith stores the tickets that made gives, from a number on.
+// fillWith stores the tickets that a generator returns, starting at a number.
 func fillWith(b testing.TB, p *Program, from, count int, made func(b testing.TB, from, count int, author record.ID) []record.Draft) {
 	b.Helper()
 	writer := &scheduler.PacedStore{Store: p.site.store, Ahead: scheduler.MaxUncommitted, Patience: time.Minute}
@@ -136,11 +136,11 @@ func fillWith(b testing.TB, p *Program, from, count int, made func(b testing.TB,
 	waitCommitted(b, p)
 }
 
-// BenchmarkStart measures from the start until lists and search can be used, on a folder that is built once and kept: see stocked.
+// BenchmarkStart measures the time from the start until lists and search are usable, on a cached folder: see folderWithTickets.
 func BenchmarkStart(b *testing.B) {
 	for name, count := range map[string]int{"100k": 100_000, "1M": 1_000_000} {
 		b.Run(name, func(b *testing.B) {
-			folder := stocked(b, count)
+			folder := folderWithTickets(b, count)
 			for b.Loop() {
 				start := time.Now()
 				p := openAt(b, folder)
@@ -149,25 +149,25 @@ func BenchmarkStart(b *testing.B) {
 					b.Fatalf("%d tickets are listed, want %d", got, count)
 				}
 				b.ReportMetric(float64(took.Milliseconds()), "ms")
-				shutAt(b, p)
+				closeProgram(b, p)
 			}
 		})
 	}
 }
 
-// stocked gives a data folder with count tickets.
-func stocked(b *testing.B, count int) string {
+// folderWithTickets returns a data folder with count tickets.
+func folderWithTickets(b *testing.B, count int) string {
 	b.Helper()
-	return keptFolder(b, fmt.Sprint(count), func(folder string) *Program {
-		p := founded(b, folder)
-		fillWith(b, p, 0, count, written)
+	return cachedFolder(b, fmt.Sprint(count), func(folder string) *Program {
+		p := foundSite(b, folder)
+		fillWith(b, p, 0, count, realisticTickets)
 		return p
 	})
 }
 
-// keptFolder gives a data folder that is built once. A million tickets take minutes, so it is kept beside other temporary files for the next run; delete
-// holdfast-figures there after a change of what is stored.
-func keptFolder(b *testing.B, name string, build func(folder string) *Program) string {
+// cachedFolder returns a data folder that is built only once. A million tickets take minutes, so it is kept in the temporary directory
+// for later runs; delete holdfast-figures there after changing what is stored.
+func cachedFolder(b *testing.B, name string, build func(folder string) *Program) string {
 	b.Helper()
 	folder := filepath.Join(os.TempDir(), "holdfast-figures", name)
 	if _, err := os.Stat(folder); err == nil {
@@ -179,7 +179,7 @@ func keptFolder(b *testing.B, name string, build func(folder string) *Program) s
 	}
 	p := build(building)
 	p.site.feed.FlushIndex(context.Background())
-	shutAt(b, p)
+	closeProgram(b, p)
 	if err := os.Rename(building, folder); err != nil {
 		b.Fatal(err)
 	}
@@ -188,7 +188,7 @@ func keptFolder(b *testing.B, name string, build func(folder string) *Program) s
 
 // BenchmarkMemory measures what the Go side of a program takes that has opened a folder with 100,000 tickets.
 func BenchmarkMemory(b *testing.B) {
-	folder := stocked(b, 100_000)
+	folder := folderWithTickets(b, 100_000)
 	for b.Loop() {
 		p := openAt(b, folder)
 		p.site.feed.FlushIndex(b.Context())
@@ -196,7 +196,7 @@ func BenchmarkMemory(b *testing.B) {
 		var memory runtime.MemStats
 		runtime.ReadMemStats(&memory)
 		b.ReportMetric(float64(memory.HeapAlloc+memory.StackInuse)/(1<<20), "MiB")
-		shutAt(b, p)
+		closeProgram(b, p)
 	}
 }
 
@@ -204,10 +204,10 @@ func BenchmarkDisk(b *testing.B) {
 	const count = 100_000
 	for b.Loop() {
 		folder := b.TempDir()
-		p := founded(b, folder)
+		p := foundSite(b, folder)
 		fill(b, p, count)
 		p.site.feed.FlushIndex(context.Background())
-		shutAt(b, p)
+		closeProgram(b, p)
 		var bytes int64
 		err := filepath.WalkDir(folder, func(_ string, entry fs.DirEntry, err error) error {
 			if err != nil || entry.IsDir() {
@@ -230,12 +230,12 @@ func BenchmarkIncrementalSync(b *testing.B) {
 	const changed = 1000
 	for name, together := range map[string]int{"singly": 1, "together": changed} {
 		b.Run(name, func(b *testing.B) {
-			p := founded(b, b.TempDir())
-			defer shutAt(b, p)
+			p := foundSite(b, b.TempDir())
+			defer closeProgram(b, p)
 			fill(b, p, 100_000)
-			other := joined(b, p, b.TempDir())
-			defer shutAt(b, other)
-			caughtUp(b, other, p)
+			other := joinDesktop(b, p, b.TempDir())
+			defer closeProgram(b, other)
+			waitCaughtUp(b, other, p)
 			var took []time.Duration
 			for b.Loop() {
 				if err := other.site.cluster.Pause(); err != nil {
@@ -248,7 +248,7 @@ func BenchmarkIncrementalSync(b *testing.B) {
 				if err := other.site.cluster.Resume(); err != nil {
 					b.Fatal(err)
 				}
-				caughtUp(b, other, p)
+				waitCaughtUp(b, other, p)
 				took = append(took, time.Since(start))
 			}
 			b.ReportMetric(float64(slices.Min(took).Microseconds())/1000, "least-ms")
@@ -257,8 +257,8 @@ func BenchmarkIncrementalSync(b *testing.B) {
 	}
 }
 
-// caughtUp waits until p holds what other has agreed.
-func caughtUp(b testing.TB, p, other *Program) {
+// waitCaughtUp waits until p holds every commit of other.
+func waitCaughtUp(b testing.TB, p, other *Program) {
 	b.Helper()
 	for _, space := range []record.Space{record.Organisation, record.SiteSpace(p.site.actor().Site)} {
 		want := other.site.store.Frontier(space).Commit
@@ -269,7 +269,7 @@ func caughtUp(b testing.TB, p, other *Program) {
 	}
 }
 
-// retitle gives count tickets other titles, so many in one step, each step agreed before the next.
+// retitle changes the titles of count tickets in batches, each committed before the next.
 func retitle(b testing.TB, p *Program, count, together int) {
 	b.Helper()
 	var list []record.Draft
@@ -296,10 +296,10 @@ func retitle(b testing.TB, p *Program, count, together int) {
 }
 
 func BenchmarkSeen(b *testing.B) {
-	p := founded(b, b.TempDir())
-	defer shutAt(b, p)
-	other := joined(b, p, b.TempDir())
-	defer shutAt(b, other)
+	p := foundSite(b, b.TempDir())
+	defer closeProgram(b, p)
+	other := joinDesktop(b, p, b.TempDir())
+	defer closeProgram(b, other)
 	var took []time.Duration
 	for b.Loop() {
 		id, err := uuid.NewV7()

@@ -25,8 +25,8 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// shown gives all that the lists show of every kind: rows in order, with the keys of each facet.
-func shown(t failing, tables *query.Tables, kinds record.Catalogue) []string {
+// listContents returns everything that the lists show of every kind: the rows in order, with the keys of each facet.
+func listContents(t failing, tables *query.Tables, kinds record.Catalogue) []string {
 	t.Helper()
 	var all []string
 	for _, kind := range kinds {
@@ -72,12 +72,12 @@ type failing interface {
 	Fatal(...any)
 }
 
-// copied gives the data folder as a kill would leave it now. The database joins tables at any time: a copy that it did so under is of no one instant, and is
-// made again.
-func copied(t failing, from, to string) string {
+// copyAsAfterKill returns a copy of the data folder as a kill would leave it. If the database compacts during the copy, the copy is
+// inconsistent and is made again.
+func copyAsAfterKill(t failing, from, to string) string {
 	t.Helper()
 	for {
-		before, err := copyAsItLies(from, to)
+		before, err := copyLiveFolder(from, to)
 		after, listing := tablesIn(from)
 		switch {
 		case err == nil && listing == nil && slices.Equal(before, after):
@@ -96,8 +96,8 @@ func tablesIn(folder string) ([]string, error) {
 	return filepath.Glob(filepath.Join(folder, "store", "db", "*", "*.sst"))
 }
 
-// copyAsItLies copies a data folder, and gives the tables that the database had before.
-func copyAsItLies(from, to string) (tables []string, err error) {
+// copyLiveFolder copies a data folder and returns the tables that the database had before.
+func copyLiveFolder(from, to string) (tables []string, err error) {
 	if tables, err = tablesIn(from); err != nil {
 		return nil, err
 	}
@@ -119,8 +119,8 @@ func copyAsItLies(from, to string) (tables []string, err error) {
 	})
 }
 
-// remake gives what the lists show when they are made of all records.
-func remake(t *testing.T, p *Program) []string {
+// rebuiltListContents returns what the lists show when they are rebuilt from all records.
+func rebuiltListContents(t *testing.T, p *Program) []string {
 	t.Helper()
 	anew := query.NewTables(query.TablesConfig{
 		Store: p.site.store, Kinds: p.site.desk.Kinds(), Groups: [][]string{{ticket.Incident, ticket.Request}}, Phase: p.site.desk.PhaseOf,
@@ -129,21 +129,21 @@ func remake(t *testing.T, p *Program) []string {
 	if _, err := anew.Load(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	return shown(t, anew, p.site.kinds)
+	return listContents(t, anew, p.site.kinds)
 }
 
-// keepNow writes the lists, whatever changed.
-func keepNow(t *testing.T, p *Program) {
+// saveSnapshot writes the list snapshot, however little has changed.
+func saveSnapshot(t *testing.T, p *Program) {
 	t.Helper()
-	followed(t, p)
+	waitForFeed(t, p)
 	waittest.True(t, "a list snapshot to be saved", p.site.feed.SaveSnapshot)
 }
 
-// A desktop is closed or killed again and again while it and its site work, cut off from each other or not. What it lists after each start, from the disk and
-// what came since, is what making all of it anew gives.
+// A desktop is closed or killed repeatedly while it and its site work, online or offline. After each start, the lists from the snapshot
+// and later changes must equal rebuilt lists.
 func TestListsFromTheDiskAreThoseMadeAnew(t *testing.T) {
-	p := founded(t, t.TempDir())
-	defer func() { shutAt(t, p) }()
+	p := foundSite(t, t.TempDir())
+	defer func() { closeProgram(t, p) }()
 	service, err := p.site.desk.Create(t.Context(), p.site.actor(), desk.Creation{Kind: catalog.Service, Fields: map[string]record.Value{
 		catalog.FieldTitle: record.Text("E-mail"), catalog.FieldSLA: record.Text("standard"),
 	}})
@@ -152,11 +152,11 @@ func TestListsFromTheDiskAreThoseMadeAnew(t *testing.T) {
 	}
 	waitCommitted(t, p)
 	folder := t.TempDir()
-	other := joined(t, p, folder)
-	defer func() { shutAt(t, other) }()
-	caughtUp(t, other, p)
+	other := joinDesktop(t, p, folder)
+	defer func() { closeProgram(t, other) }()
+	waitCaughtUp(t, other, p)
 	draw := rand.New(rand.NewPCG(1, 2))
-	tickets := []record.ID{report(t, p)}
+	tickets := []record.ID{createTicket(t, p)}
 	for round := range 12 {
 		if draw.IntN(2) == 0 {
 			if err := other.site.cluster.Pause(); err != nil {
@@ -165,13 +165,13 @@ func TestListsFromTheDiskAreThoseMadeAnew(t *testing.T) {
 		}
 		for range 1 + draw.IntN(12) {
 			at := []*Program{p, other}[draw.IntN(2)]
-			tickets = workedOn(t, at, draw, tickets, service.ID)
+			tickets = editSomething(t, at, draw, tickets, service.ID)
 			if draw.IntN(8) == 0 {
-				keepNow(t, other)
+				saveSnapshot(t, other)
 			}
 		}
-		killed := copied(t, folder, t.TempDir())
-		shutAt(t, other)
+		killed := copyAsAfterKill(t, folder, t.TempDir())
+		closeProgram(t, other)
 		if draw.IntN(2) == 0 {
 			folder = killed
 		}
@@ -179,27 +179,27 @@ func TestListsFromTheDiskAreThoseMadeAnew(t *testing.T) {
 		if round > 3 && other.site.feed.UnsavedRows() >= other.site.tables.Len() {
 			t.Errorf("round %d: all records were read", round)
 		}
-		sameAnew(t, other)
+		checkListsEqualRebuilt(t, other)
 		if err := other.site.cluster.Resume(); err != nil {
 			t.Fatal(err)
 		}
 	}
 }
 
-// When a ticket is due hangs on more than its own record: on its service, and on the configuration. Both change after the lists were written, and the program
-// is killed.
+// TestRestoredListsFollowServiceAndConfiguration changes a ticket's service and the configuration, which both affect its due time,
+// after the snapshot was written, and then kills the program.
 func TestListsFromTheDiskFollowWhatDueTimesHangOn(t *testing.T) {
 	folder := t.TempDir()
-	p := founded(t, folder)
+	p := foundSite(t, folder)
 	service, err := p.site.desk.Create(t.Context(), p.site.actor(), desk.Creation{Kind: catalog.Service, Fields: map[string]record.Value{
 		catalog.FieldTitle: record.Text("E-mail"), catalog.FieldSLA: record.Text("standard"),
 	}})
 	if err != nil {
 		t.Fatal(err)
 	}
-	id := report(t, p)
-	edited(t, p, id, record.Mutation{Op: record.OpSet, Field: trait.FieldService, Value: record.Ref(service.ID)})
-	urgent(t, p, id)
+	id := createTicket(t, p)
+	editAndCommit(t, p, id, record.Mutation{Op: record.OpSet, Field: trait.FieldService, Value: record.Ref(service.ID)})
+	makeUrgent(t, p, id)
 	for _, step := range []struct {
 		what    string
 		change  func()
@@ -207,7 +207,7 @@ func TestListsFromTheDiskFollowWhatDueTimesHangOn(t *testing.T) {
 		due     time.Duration
 	}{
 		{"the service gets another level", func() {
-			edited(t, p, service.ID, record.Mutation{Op: record.OpSet, Field: catalog.FieldSLA, Value: record.Text("critical")})
+			editAndCommit(t, p, service.ID, record.Mutation{Op: record.OpSet, Field: catalog.FieldSLA, Value: record.Text("critical")})
 		}, true, 10 * time.Minute},
 		{"the level gets other targets", func() {
 			file, err := p.Services().Config.File(t.Context(), "sla/critical.yaml", "")
@@ -221,10 +221,10 @@ func TestListsFromTheDiskFollowWhatDueTimesHangOn(t *testing.T) {
 			waitCommitted(t, p)
 		}, false, 4 * time.Minute},
 	} {
-		keepNow(t, p)
+		saveSnapshot(t, p)
 		step.change()
-		killed := copied(t, folder, t.TempDir())
-		shutAt(t, p)
+		killed := copyAsAfterKill(t, folder, t.TempDir())
+		closeProgram(t, p)
 		folder = killed
 		p = openAt(t, folder)
 		if restored := p.site.feed.UnsavedRows() < p.site.tables.Len(); restored != step.restore || dueIn(p, id) != step.due {
@@ -238,17 +238,17 @@ func TestListsFromTheDiskFollowWhatDueTimesHangOn(t *testing.T) {
 			)
 		}
 	}
-	shutAt(t, p)
+	closeProgram(t, p)
 }
 
-// sameAnew holds the lists against what making them anew gives. Changes may come in between the two: then it looks again.
-func sameAnew(t *testing.T, p *Program) {
+// checkListsEqualRebuilt compares the lists with rebuilt ones. It retries if changes arrive in between.
+func checkListsEqualRebuilt(t *testing.T, p *Program) {
 	t.Helper()
 	var got, want []string
 	for range 20 {
 		before := p.site.store.Revision()
-		followed(t, p)
-		got, want = shown(t, p.site.tables, p.site.kinds), remake(t, p)
+		waitForFeed(t, p)
+		got, want = listContents(t, p.site.tables, p.site.kinds), rebuiltListContents(t, p)
 		if slices.Equal(got, want) {
 			return
 		}
@@ -264,14 +264,14 @@ func sameAnew(t *testing.T, p *Program) {
 	t.Fatalf("the lists have %d lines, want %d", len(got), len(want))
 }
 
-// workedOn changes something on a device, and gives the tickets that there are.
-func workedOn(t *testing.T, p *Program, draw *rand.Rand, tickets []record.ID, service record.ID) []record.ID {
+// editSomething makes an edit on a device and returns the tickets that exist.
+func editSomething(t *testing.T, p *Program, draw *rand.Rand, tickets []record.ID, service record.ID) []record.ID {
 	t.Helper()
 	id := tickets[draw.IntN(len(tickets))]
 	var mutation record.Mutation
 	switch what := draw.IntN(10); {
 	case what < 4:
-		return append(tickets, reportOnly(t, p))
+		return append(tickets, createTentativeTicket(t, p))
 	case what == 4: // it will be parked: a caller is missing
 		refused := uuid.Must(uuid.NewV7())
 		if _, err := p.site.store.Append(t.Context(), record.Draft{Space: record.SiteSpace("LYO"), Author: p.site.actor().Person, Mutations: []record.Mutation{
@@ -296,8 +296,8 @@ func workedOn(t *testing.T, p *Program, draw *rand.Rand, tickets []record.ID, se
 	return tickets
 }
 
-// followed waits until the lists have taken in what the store told.
-func followed(t *testing.T, p *Program) {
+// waitForFeed waits until the lists have reached the store's revision.
+func waitForFeed(t *testing.T, p *Program) {
 	t.Helper()
 	waittest.For(t, "the lists to reach the store's revision", func() (any, bool) {
 		revision := p.site.feed.Revision()

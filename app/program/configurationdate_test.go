@@ -5,9 +5,9 @@ import (
 	"time"
 )
 
-// The first version of the configuration has the same date on every device, which is not when the site was begun.
+// The first configuration commit has a fixed date on every device; the site's founding time must be shown instead.
 func TestAConfigurationIsNotOlderThanItsSite(t *testing.T) {
-	p, _ := withDraft(t)
+	p, _ := foundWithDraft(t)
 	status, err := p.Services().Config.Status(t.Context())
 	if err != nil {
 		t.Fatal(err)

@@ -12,10 +12,11 @@ import (
 	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 )
 
-// What a newer program wrote is kept, and people are told that they need it: on the record, on what waits, and on the Sync screen.
+// What a newer version wrote is kept, and users are told that they need that version: on the record, on the pending edit and on the
+// Sync screen.
 func TestPeopleAreToldWhatNeedsANewerVersion(t *testing.T) {
-	p := founded(t, t.TempDir())
-	defer shutAt(t, p)
+	p := foundSite(t, t.TempDir())
+	defer closeProgram(t, p)
 	id, lyon := uuid.Must(uuid.NewV7()), record.SiteSpace("LYO")
 	write := func(action string, mutations ...record.Mutation) {
 		t.Helper()
@@ -31,10 +32,10 @@ func TestPeopleAreToldWhatNeedsANewerVersion(t *testing.T) {
 	)
 	waitCommitted(t, p)
 	shown := func() ticketapi.TicketView {
-		return asked[ticketapi.TicketView](t, p, http.MethodGet, "/tickets/"+id.String(), nil)
+		return callAPIAndDecode[ticketapi.TicketView](t, p, http.MethodGet, "/tickets/"+id.String(), nil)
 	}
 	waits := func() (found api.Check) {
-		checks := asked[api.Care](t, p, http.MethodGet, "/sync/care", nil).Checks
+		checks := callAPIAndDecode[api.Care](t, p, http.MethodGet, "/sync/care", nil).Checks
 		if i := slices.IndexFunc(checks, func(c api.Check) bool { return c.Name == "needs_newer" }); i >= 0 {
 			found = checks[i]
 		}
@@ -49,7 +50,7 @@ func TestPeopleAreToldWhatNeedsANewerVersion(t *testing.T) {
 		t.Error("a field that is not known here is shown as if nothing were there, or as a change that waits")
 	}
 	write("edit", record.Mutation{Op: record.OpCreate, Record: uuid.Must(uuid.NewV7()), Kind: "hovercraft"})
-	waiting := asked[api.Waiting](t, p, http.MethodGet, "/sync/waiting", nil)
+	waiting := callAPIAndDecode[api.Waiting](t, p, http.MethodGet, "/sync/waiting", nil)
 	if len(waiting.Edits) != 1 || !waiting.Edits[0].Newer {
 		t.Errorf("a kind of a newer version waits as %+v", waiting)
 	}

@@ -41,19 +41,19 @@ func asProblems(_ testing.TB, from, count int, author record.ID) []record.Draft 
 	return drafts
 }
 
-// BenchmarkProblemsBesideTickets asks for 100,000 problems what people ask for as many tickets, one after the other in the same program. x-tickets is how much
-// longer half of the answers about problems take.
+// BenchmarkProblemsBesideTickets runs the same queries on 100,000 problems and on as many tickets in one program. x-tickets is the
+// ratio of the median times.
 func BenchmarkProblemsBesideTickets(b *testing.B) {
 	const count = 100_000
-	p := founded(b, b.TempDir())
-	defer shutAt(b, p)
-	fillWith(b, p, 0, count, written)
+	p := foundSite(b, b.TempDir())
+	defer closeProgram(b, p)
+	fillWith(b, p, 0, count, realisticTickets)
 	fillWith(b, p, 0, count, asProblems)
 	p.site.feed.FlushIndex(b.Context())
 	me := p.site.actor().Person.String()
 	queries := tickettest.Queries(count, 100)
 	read := func(path string) {
-		if answer := ask(b, p, http.MethodGet, path, nil); answer.Code != http.StatusOK {
+		if answer := callAPI(b, p, http.MethodGet, path, nil); answer.Code != http.StatusOK {
 			b.Fatalf("%s: %d %s", path, answer.Code, answer.Body)
 		}
 	}
@@ -72,11 +72,11 @@ func BenchmarkProblemsBesideTickets(b *testing.B) {
 			read("/search?limit=20&kind=" + kind + "&q=" + url.QueryEscape(words))
 		}},
 		{"make", func(kind string, round int) {
-			given := fields("title", fmt.Sprint("One more ", round))
+			given := creationBody("title", fmt.Sprint("One more ", round))
 			if kind == ticket.Incident {
-				given = fields("title", fmt.Sprint("One more ", round), "caller", me, "channel", "phone")
+				given = creationBody("title", fmt.Sprint("One more ", round), "caller", me, "channel", "phone")
 			}
-			asked[api.RecordView](b, p, http.MethodPost, "/records/"+kind, given)
+			callAPIAndDecode[api.RecordView](b, p, http.MethodPost, "/records/"+kind, given)
 		}},
 	}
 	for _, work := range works {

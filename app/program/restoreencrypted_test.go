@@ -12,12 +12,12 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// A backup is restored into a folder that says nothing of what is in it, and that opens with the passphrase and with the code that was shown, whatever folder
-// the backup was made of.
+// Whatever folder a backup came from, it can be restored into an encrypted one that leaks no plain text and opens with the passphrase
+// and the recovery code.
 func TestABackupIsRestoredIntoAnEncryptedFolder(t *testing.T) {
-	p, file, key, id := backedUp(t)
-	shutAt(t, p)
-	config := quietly(filepath.Join(t.TempDir(), "new"))
+	p, file, key, id := siteWithBackup(t)
+	closeProgram(t, p)
+	config := silentConfig(filepath.Join(t.TempDir(), "new"))
 	if _, err := recovery.Restore(t.Context(), ForRecovery(config), recovery.RestoreOptions{File: file, Key: key, Encrypt: true}); err == nil {
 		t.Fatal("a folder is encrypted with nothing that could open it")
 	}
@@ -32,9 +32,9 @@ func TestABackupIsRestoredIntoAnEncryptedFolder(t *testing.T) {
 	if found := diskfiletest.Holding(t, filepath.Join(config.Data, "store"), secret); len(found) > 0 {
 		t.Errorf("%v hold the ticket in the clear", found)
 	}
-	if p, err := openWith(t, quietly(config.Data)); !fault.Is(err, vault.PassphraseMissing) {
+	if p, err := openWith(t, silentConfig(config.Data)); !fault.Is(err, vault.PassphraseMissing) {
 		if err == nil {
-			shutAt(t, p)
+			closeProgram(t, p)
 		}
 		t.Errorf("it opens without its passphrase: %v", err)
 	}
@@ -48,6 +48,6 @@ func TestABackupIsRestoredIntoAnEncryptedFolder(t *testing.T) {
 		if state, err := p.site.store.Committed(id); err != nil || state == nil || state.Shown("title").AsText() != secret {
 			t.Errorf("what the backup held is not there: %+v, %v", state, err)
 		}
-		shutAt(t, p)
+		closeProgram(t, p)
 	}
 }

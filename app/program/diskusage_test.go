@@ -18,13 +18,13 @@ func TestWhatATicketTakesOnTheDisk(t *testing.T) {
 	for i, count := range []int{few, more} {
 		var p *Program
 		if i == 0 {
-			p = founded(t, folder)
+			p = foundSite(t, folder)
 		} else {
 			p = openAt(t, folder)
 		}
 		fill(t, p, count)
 		p.site.feed.FlushIndex(t.Context())
-		shutAt(t, p)
+		closeProgram(t, p)
 		sizes = append(sizes, folderBytes(t, folder))
 	}
 	if each := (sizes[1] - sizes[0]) / more; each > ticketDiskBytes || each < ticketDiskBytes/10 {

@@ -29,8 +29,8 @@ func (w exportable) EachView(_ context.Context, yield func(*record.State) error)
 	return nil
 }
 
-// exported gives so many tickets of the real shape as a file of JSON Lines.
-func exported(b testing.TB, count int) []byte {
+// ticketsAsJSONLines returns a number of realistic tickets as a JSON Lines file.
+func ticketsAsJSONLines(b testing.TB, count int) []byte {
 	b.Helper()
 	author := record.ID{1}
 	tickets := make(exportable, 0, count)
@@ -52,20 +52,20 @@ func exported(b testing.TB, count int) []byte {
 	return file.Bytes()
 }
 
-// A person goes on working while an import runs: what they make is agreed among its tickets and not behind them all, and few of these are on their way at a
+// A user's edits during an import are committed between its tickets, not after them all, and few imported tickets are uncommitted at a
 // time.
 func TestAPersonWorksWhileAnImportRuns(t *testing.T) {
 	const count, onTheWay = 6_000, scheduler.MaxUncommitted + 3*limit.BatchEdits
-	p := founded(t, t.TempDir())
-	defer shutAt(t, p)
+	p := foundSite(t, t.TempDir())
+	defer closeProgram(t, p)
 	imports := p.Services().Exchange
-	running := begun(t, imports, exported(t, count))
+	running := prepareImport(t, imports, ticketsAsJSONLines(t, count))
 	if err := imports.Run(t.Context(), running); err != nil {
 		t.Fatal(err)
 	}
 	made, last := 0, 0
 	for goesOn := true; goesOn; {
-		id := reportOnly(t, p)
+		id := createTentativeTicket(t, p)
 		waittest.For(t, "the person's ticket to be committed", func() (any, bool) {
 			if waiting := p.site.store.PendingCount(); waiting > onTheWay {
 				t.Fatalf("%d changes wait to be agreed", waiting)
@@ -85,7 +85,7 @@ func TestAPersonWorksWhileAnImportRuns(t *testing.T) {
 		}
 		last = x.Done
 	}
-	if result := came(t, imports, running, "done").Result; result.Create["incident"] != count || made < 3 {
+	if result := waitForImportState(t, imports, running, "done").Result; result.Create["incident"] != count || made < 3 {
 		t.Errorf("%d tickets were imported, and %d of a person agreed meanwhile", result.Create["incident"], made)
 	}
 }

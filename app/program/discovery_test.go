@@ -7,15 +7,15 @@ import (
 	"holdfast/backend/core/waittest"
 )
 
-// Whoever begins a site has nobody to look for on the network; with the second device that changes, on both of them and after a start, too.
+// A newly founded site runs no discovery. That changes with the second device, on both devices and after a restart.
 func TestTheOnlyDeviceLooksForNobody(t *testing.T) {
 	folder := t.TempDir()
-	first := founded(t, folder)
+	first := foundSite(t, folder)
 	if !first.site.cluster.IsOnlyDevice() {
 		t.Error("a site that was just begun looks for others")
 	}
 	second := openAt(t, t.TempDir())
-	defer shutAt(t, second)
+	defer closeProgram(t, second)
 	if _, err := second.Join(t.Context(), api.Joining{Invite: inviteFor(t, first, "desktop"), Person: "Ben"}); err != nil {
 		t.Fatal(err)
 	}
@@ -23,9 +23,9 @@ func TestTheOnlyDeviceLooksForNobody(t *testing.T) {
 		t.Error("a device that joined looks for nobody")
 	}
 	waittest.True(t, "the node to know of the second device", func() bool { return !first.site.cluster.IsOnlyDevice() })
-	shutAt(t, first)
+	closeProgram(t, first)
 	first = openAt(t, folder)
-	defer shutAt(t, first)
+	defer closeProgram(t, first)
 	if first.site.cluster.IsOnlyDevice() {
 		t.Error("after a start, the site's first device looks for nobody")
 	}

@@ -9,10 +9,11 @@ import (
 	"holdfast/backend/engine/search"
 )
 
-// Who searches while the index is filled anew, as after an update, finds the rest once it is whole.
+// TestInterfaceIsNotifiedAfterAnIndexRebuild checks that a search during a rebuild of the index, as after an upgrade, is repeated once
+// the index is complete.
 func TestWindowsSearchAgainOnceTheIndexIsWhole(t *testing.T) {
-	p := founded(t, t.TempDir())
-	defer shutAt(t, p)
+	p := foundSite(t, t.TempDir())
+	defer closeProgram(t, p)
 	told := p.Changes(t.Context())
 	p.site.feed.RebuildIndex()
 	for {
@@ -27,14 +28,14 @@ func TestWindowsSearchAgainOnceTheIndexIsWhole(t *testing.T) {
 	}
 }
 
-// The search index is filled once: a start that finds it as it was closed takes it as it is.
+// The search index is built once: a start after a clean close uses it as it is.
 func TestTheSearchIndexIsKept(t *testing.T) {
 	folder := t.TempDir()
-	p := founded(t, folder)
-	made := report(t, p)
-	shutAt(t, p)
+	p := foundSite(t, folder)
+	made := createTicket(t, p)
+	closeProgram(t, p)
 	p = openAt(t, folder)
-	defer func() { shutAt(t, p) }()
+	defer func() { closeProgram(t, p) }()
 	if again, told, err := p.site.feed.UnindexedRecords(t.Context()); err != nil || !told || len(again) > 0 {
 		t.Errorf("the index takes in %d records again, or all of them (%v): %v", len(again), !told, err)
 	}

@@ -10,13 +10,13 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// However often something is published, a record holds few publications, and a device that comes late has all of them.
+// However often the configuration is published, each record holds few publications, and a device that joins late gets all of them.
 func TestPublicationsFillOneVolumeAfterAnother(t *testing.T) {
-	p := founded(t, t.TempDir())
-	defer shutAt(t, p)
+	p := foundSite(t, t.TempDir())
+	defer closeProgram(t, p)
 	const most = desk.VolumePublications + 3
 	for n := range most {
-		write(t, p, "categories.yaml", fmt.Sprintf("# %d\n", n))
+		appendToDraftFile(t, p, "categories.yaml", fmt.Sprintf("# %d\n", n))
 		if got := publish(t, p); got.State != "published" {
 			t.Fatalf("publication %d: %+v", n, got)
 		}
@@ -38,8 +38,8 @@ func TestPublicationsFillOneVolumeAfterAnother(t *testing.T) {
 	if total < most {
 		t.Errorf("%d publications are left of %d", total, most)
 	}
-	late := joined(t, p, t.TempDir())
-	defer shutAt(t, late)
+	late := joinDesktop(t, p, t.TempDir())
+	defer closeProgram(t, late)
 	published := func(p *Program) config.Hash {
 		table, err := p.site.store.Committed(desk.RepositoryID)
 		if err != nil || table == nil {

@@ -22,7 +22,7 @@ func unwritten(t *testing.T, p *Program) drafts.Secrets {
 
 // The page may be reloaded, and the program may end, before the person has the secrets on paper.
 func TestSecretsAreKeptUntilTheyAreWrittenDown(t *testing.T) {
-	folder, keys := t.TempDir(), datafolder.Keys{Keyring: &keyring{secrets: map[string]string{}}}
+	folder, keys := t.TempDir(), datafolder.Keys{Keyring: &memoryKeyring{secrets: map[string]string{}}}
 	p, err := tryOpen(t, folder, keys)
 	if err != nil {
 		t.Fatal(err)
@@ -35,8 +35,8 @@ func TestSecretsAreKeptUntilTheyAreWrittenDown(t *testing.T) {
 	if code == "" || made.RecoveryCode != code || made.RecoveryKey == "" {
 		t.Errorf("of the code %q and a key, %+v is kept", code, made)
 	}
-	shutAt(t, p)
-	for name, content := range files(t, folder) {
+	closeProgram(t, p)
+	for name, content := range readFolder(t, folder) {
 		for _, secret := range []string{made.RecoveryCode, made.RecoveryKey} {
 			if strings.Contains(string(content), secret) {
 				t.Errorf("%s says %q in the clear", name, secret)
@@ -46,7 +46,7 @@ func TestSecretsAreKeptUntilTheyAreWrittenDown(t *testing.T) {
 	if p, err = tryOpen(t, folder, keys); err != nil {
 		t.Fatal(err)
 	}
-	defer shutAt(t, p)
+	defer closeProgram(t, p)
 	if again := unwritten(t, p); again != made {
 		t.Errorf("after a start %+v is kept, want %+v", again, made)
 	}
@@ -69,7 +69,7 @@ func TestAVoidRecoveryKeyIsNoneToWriteDown(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer shutAt(t, p)
+	defer closeProgram(t, p)
 	if _, err := p.Found(t.Context(), api.FirstSite{Name: "Lyon office", Code: "LYO", Person: "Ana"}); err != nil {
 		t.Fatal(err)
 	}

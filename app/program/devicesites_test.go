@@ -17,10 +17,10 @@ import (
 // TestADesktopMovesToAnotherSiteWhileItRuns changes a desktop's home: what waited at the old one is handed over, and what its person writes from then on
 // belongs to the new one.
 func TestADesktopMovesToAnotherSiteWhileItRuns(t *testing.T) {
-	p := founded(t, t.TempDir())
-	defer shutAt(t, p)
-	other := joined(t, p, t.TempDir())
-	defer func() { shutAt(t, other) }()
+	p := foundSite(t, t.TempDir())
+	defer closeProgram(t, p)
+	other := joinDesktop(t, p, t.TempDir())
+	defer func() { closeProgram(t, other) }()
 	device := other.folder.Device.ID().String()
 	if err := other.Services().Sync.SetSites(t.Context(), device, api.SitesWish{Site: "BER"}); !fault.Is(err, fault.Forbidden) {
 		t.Fatalf("a technician may choose sites: %v", err)
@@ -28,7 +28,7 @@ func TestADesktopMovesToAnotherSiteWhileItRuns(t *testing.T) {
 	if err := other.Services().Sync.Pause(); err != nil {
 		t.Fatal(err)
 	}
-	waiting := reportOnly(t, other)
+	waiting := createTentativeTicket(t, other)
 	set := func(wish api.SitesWish) {
 		t.Helper()
 		if err := p.Services().Sync.SetSites(t.Context(), device, wish); err != nil {
@@ -50,7 +50,7 @@ func TestADesktopMovesToAnotherSiteWhileItRuns(t *testing.T) {
 	if state, err := p.currentSite().store.Committed(waiting); err != nil || state == nil || state.Space != record.SiteSpace("LYO") {
 		t.Fatalf("what waited was not handed over: %v, %v", state, err)
 	}
-	made := reportAt(t, other)
+	made := createTicketAtHomeSite(t, other)
 	waittest.For(t, "the ticket to be committed in Berlin", func() (any, bool) {
 		state, err := p.currentSite().store.Committed(made)
 		return state, err == nil && state != nil && state.Space == berlin
@@ -78,8 +78,8 @@ func TestADesktopMovesToAnotherSiteWhileItRuns(t *testing.T) {
 	})
 }
 
-// reportAt makes a ticket where the device is at home now.
-func reportAt(t *testing.T, p *Program) record.ID {
+// createTicketAtHomeSite creates a ticket at the device's current main site.
+func createTicketAtHomeSite(t *testing.T, p *Program) record.ID {
 	t.Helper()
 	s := p.currentSite()
 	state, err := s.desk.Create(t.Context(), s.actor(), desk.Creation{Kind: ticket.Incident, Fields: map[string]record.Value{
@@ -94,7 +94,7 @@ func reportAt(t *testing.T, p *Program) record.ID {
 // openNode opens a folder as a node.
 func openNode(t *testing.T) *Program {
 	t.Helper()
-	config := quietly(t.TempDir())
+	config := silentConfig(t.TempDir())
 	config.Role = Node
 	p, err := openWith(t, config)
 	if err != nil {
@@ -103,12 +103,12 @@ func openNode(t *testing.T) *Program {
 	return p
 }
 
-// TestTheGroupIsToldWhereANodeIsReached gives a node another name for where it is: the group follows, agrees with it there, and everybody else reads it in the
-// record.
+// TestChangingANodesAddress gives a node another address. The Raft cluster commits with it there, and other devices read the address in
+// its record.
 func TestTheGroupIsToldWhereANodeIsReached(t *testing.T) {
 	p, other := openNode(t), openNode(t)
-	defer shutAt(t, p)
-	defer shutAt(t, other)
+	defer closeProgram(t, p)
+	defer closeProgram(t, other)
 	if _, err := p.Found(t.Context(), api.FirstSite{Name: "Lyon office", Code: "LYO", BerlinCalendar: true}); err != nil {
 		t.Fatal(err)
 	}
@@ -156,7 +156,7 @@ func TestTheGroupIsToldWhereANodeIsReached(t *testing.T) {
 	if m := member(); m.Address != moved || !m.Voter {
 		t.Errorf("the group has it as %+v", m)
 	}
-	ticket, _ := writeThere(t, p) // two of two have to agree, so the leader reaches it there
+	ticket, _ := createBerlinTicket(t, p) // two of two have to agree, so the leader reaches it there
 	waittest.For(t, "the ticket and the new address to be committed", func() (any, bool) {
 		state, err := other.currentSite().store.Committed(ticket)
 		device, lookErr := other.currentSite().store.Committed(identity.DeviceRecord(other.folder.Device.ID()))

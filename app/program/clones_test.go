@@ -13,17 +13,17 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// A desktop's disk is copied and both copies are worked on. Administrators are told on their own devices, until one of them says that only one copy is left;
-// nothing is lost.
+// A desktop's disk is cloned and both copies are used. Administrators are warned on their own devices until one confirms that only one
+// copy remains. Nothing is lost.
 func TestAdministratorsAreToldOfACopiedDevice(t *testing.T) {
-	p := founded(t, t.TempDir())
-	defer shutAt(t, p)
+	p := foundSite(t, t.TempDir())
+	defer closeProgram(t, p)
 	first := filepath.Join(t.TempDir(), "first")
-	a := joined(t, p, first)
-	reportOnly(t, a) // both copies go on behind it
+	a := joinDesktop(t, p, first)
+	createTentativeTicket(t, a) // both copies go on behind it
 	waitCommitted(t, a)
 	id := a.folder.Device.ID().String()
-	shutAt(t, a)
+	closeProgram(t, a)
 	// A copied disk keeps the folder's number, by which a copied folder would be known: so the two copies take turns in one folder.
 	aside := t.TempDir()
 	if err := os.CopyFS(aside, os.DirFS(filepath.Join(first, "store"))); err != nil {
@@ -40,9 +40,9 @@ func TestAdministratorsAreToldOfACopiedDevice(t *testing.T) {
 		if err := one.site.cluster.Pause(); err != nil {
 			t.Fatal(err)
 		}
-		made = append(made, reportOnly(t, one))
-		shutAt(t, one)
-		swap(t, filepath.Join(first, "store"), aside)
+		made = append(made, createTentativeTicket(t, one))
+		closeProgram(t, one)
+		swapFolders(t, filepath.Join(first, "store"), aside)
 	}
 	meet := func() *Program {
 		one := openAt(t, first)
@@ -59,10 +59,10 @@ func TestAdministratorsAreToldOfACopiedDevice(t *testing.T) {
 	}
 	one := meet()
 	waittest.True(t, "the first edit to be committed", agreed(made[0]))
-	shutAt(t, one)
-	swap(t, filepath.Join(first, "store"), aside)
+	closeProgram(t, one)
+	swapFolders(t, filepath.Join(first, "store"), aside)
 	b := meet() // it hears of the other copy's work, and does its own once more under another name
-	defer shutAt(t, b)
+	defer closeProgram(t, b)
 	waittest.True(t, "the second edit to be committed", agreed(made[1]))
 	waittest.For(t, "both notices of the copy", func() (any, bool) {
 		onNode := told(p, "device_copied").Sentence
@@ -73,15 +73,15 @@ func TestAdministratorsAreToldOfACopiedDevice(t *testing.T) {
 		t.Errorf("the administrator is told %+v", said)
 	}
 	settled := map[string]any{"action": "settle_copy", "changes": []api.ChangeWish{{Op: "set", Field: "copied", Value: false}}}
-	if answer := ask(t, b, http.MethodPost, "/records/"+id+"/changes", settled); answer.Code != http.StatusForbidden {
+	if answer := callAPI(t, b, http.MethodPost, "/records/"+id+"/changes", settled); answer.Code != http.StatusForbidden {
 		t.Errorf("who may shut nobody out settles it: %d %s", answer.Code, answer.Body)
 	}
-	for _, device := range asked[api.Devices](t, p, http.MethodGet, "/sync/devices", nil).Devices {
+	for _, device := range callAPIAndDecode[api.Devices](t, p, http.MethodGet, "/sync/devices", nil).Devices {
 		if device.Copied != (device.ID == id) {
 			t.Errorf("the device %s is copied: %v", device.Name, device.Copied)
 		}
 	}
-	asked[api.RecordView](t, p, http.MethodPost, "/records/"+id+"/changes", settled)
+	callAPIAndDecode[api.RecordView](t, p, http.MethodPost, "/records/"+id+"/changes", settled)
 	waittest.For(t, "both notices to end", func() (any, bool) {
 		onNode := told(p, "device_copied").Sentence
 		onCopy := told(b, "copied").Sentence
@@ -89,8 +89,8 @@ func TestAdministratorsAreToldOfACopiedDevice(t *testing.T) {
 	})
 }
 
-// swap exchanges what two folders hold.
-func swap(t *testing.T, a, b string) {
+// swapFolders exchanges what two folders hold.
+func swapFolders(t *testing.T, a, b string) {
 	t.Helper()
 	between := t.TempDir()
 	for _, way := range [][2]string{{a, between}, {b, a}, {between, b}} {
@@ -106,10 +106,10 @@ func swap(t *testing.T, a, b string) {
 	}
 }
 
-// checkNamed gives what the Sync screen says under a name; the zero Check when it says nothing.
+// checkNamed returns the health check with the given name from the Sync screen, or the zero Check.
 func checkNamed(t *testing.T, p *Program, name string) (check api.Check) {
 	t.Helper()
-	checks := asked[api.Care](t, p, http.MethodGet, "/sync/care", nil).Checks
+	checks := callAPIAndDecode[api.Care](t, p, http.MethodGet, "/sync/care", nil).Checks
 	if i := slices.IndexFunc(checks, func(c api.Check) bool { return c.Name == name }); i >= 0 {
 		check = checks[i]
 	}

@@ -11,17 +11,18 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// A desktop whose clock is an hour behind works by that of the node, which notes by how much it is wrong; set right, nothing is left of it.
+// TestAClockThatRunsBehindIsCorrected checks that a desktop whose clock is an hour behind uses the node's time, that the node records
+// the skew, and that both end once the clock is set right.
 func TestAClockThatRunsBehindIsPutRight(t *testing.T) {
-	p := founded(t, t.TempDir())
-	defer shutAt(t, p)
-	clock := &calendar{}
+	p := foundSite(t, t.TempDir())
+	defer closeProgram(t, p)
+	clock := &manualClock{}
 	clock.now.Store(time.Now().Add(-time.Hour).UnixMilli())
 	q, err := openWith(t, Config{Data: t.TempDir(), Version: "test", Listen: "127.0.0.1:0", Wall: clock.wall, Log: slog.New(slog.DiscardHandler)})
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer shutAt(t, q)
+	defer closeProgram(t, q)
 	invite, err := p.Services().Sync.Invite(t.Context(), api.InviteWish{Role: "desktop", Hours: 1})
 	if err != nil {
 		t.Fatal(err)
@@ -44,17 +45,17 @@ func TestAClockThatRunsBehindIsPutRight(t *testing.T) {
 	if err := q.Services().Sync.Pause(); err != nil { // without a network too
 		t.Fatal(err)
 	}
-	made := reportOnly(t, q)
+	made := createTentativeTicket(t, q)
 	if at := writtenAt(t, q, made); time.Since(at).Abs() > 5*time.Minute {
 		t.Errorf("what it writes bears %s", at)
 	}
-	clock.pass(time.Hour)
+	clock.advance(time.Hour)
 	if err := q.Services().Sync.Resume(); err != nil {
 		t.Fatal(err)
 	}
 	waittest.Equal(t, "the clock offset", 0, func() time.Duration { return off() })
 	waitForSyncStatus(t, q, "the clock to be trusted again", func(s api.SyncStatus) bool { return !s.Clock.Suspicious })
-	if at := writtenAt(t, q, reportOnly(t, q)); time.Since(at).Abs() > 5*time.Minute {
+	if at := writtenAt(t, q, createTentativeTicket(t, q)); time.Since(at).Abs() > 5*time.Minute {
 		t.Errorf("after its clock was set right, what it writes bears %s", at)
 	}
 }
