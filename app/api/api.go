@@ -17,17 +17,17 @@ import (
 // Base is the path that every operation begins with.
 const Base = "/api/v1"
 
-// Config is what the API is made of.
+// Config holds the dependencies of the API.
 type Config struct {
 	Version string
-	// Program is the running program: what works before a site is set up, and the way to its services once it is.
+	// Program is the running program. It serves requests before a site is set up, and provides the site's services afterwards.
 	Program Program
 	// Modules add the routes of the ITSM areas, and of import and export.
 	Modules []Module
 	Log     *slog.Logger
 }
 
-// Server carries the operations.
+// Server holds the state that all handlers share.
 type Server struct {
 	program Program
 	log     *slog.Logger
@@ -41,14 +41,14 @@ type (
 	syncRoutes       struct{ *Server }
 )
 
-// New gives the handler of all operations under Base. Who may call it is its host's concern.
+// New returns the handler of all operations under Base. The host is responsible for authentication.
 func New(c Config) http.Handler {
 	mux := http.NewServeMux()
 	settings := huma.DefaultConfig("Holdfast", c.Version)
 	settings.OpenAPIPath = Base + "/openapi"
 	settings.DocsPath, settings.SchemasPath = "", ""
-	settings.CreateHooks = nil // no "$schema" member in every answer
-	settings.Transformers = append(settings.Transformers, asProblem)
+	settings.CreateHooks = nil // omit the "$schema" member from responses
+	settings.Transformers = append(settings.Transformers, convertHumaError)
 	s := &Server{program: c.Program, log: c.Log}
 	operations := humago.New(mux, settings)
 	s.register(operations)
@@ -57,13 +57,13 @@ func New(c Config) http.Handler {
 			module.Routes(operations, s)
 		}
 	}
-	describe(operations.OpenAPI())
-	mux.HandleFunc("GET "+Base+"/events", s.events)
-	return unstored(mux)
+	completeOpenAPI(operations.OpenAPI())
+	mux.HandleFunc("GET "+Base+"/events", s.streamEvents)
+	return withNoStore(mux)
 }
 
-// unstored keeps browsers from writing answers to their own disk, where nothing encrypts them.
-func unstored(next http.Handler) http.Handler {
+// withNoStore stops browsers from caching responses on disk, where they would be unencrypted.
+func withNoStore(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Cache-Control", "no-store")
 		next.ServeHTTP(w, r)
@@ -73,48 +73,49 @@ func unstored(next http.Handler) http.Handler {
 func (s *Server) register(router huma.API) {
 	deviceRoutes{s}.registerSetup(router)
 	s.registerRecords(router)
-	s.registerTogether(router)
-	s.registerReplies(router)
+	s.registerBulkEdit(router)
+	s.registerCannedResponses(router)
 	s.registerMacros(router)
 	s.registerPresence(router)
 	configRoutes{s}.registerAutomation(router)
 	s.registerApprovals(router)
 	s.registerLinks(router)
 	s.registerTasks(router)
-	s.registerPapers(router)
-	s.registerMentioned(router)
+	s.registerPDFs(router)
+	s.registerMentions(router)
 	s.registerOverviews(router)
 	attachmentRoutes{s}.registerAttachments(router)
 	s.registerLists(router)
 	s.registerSearch(router)
-	s.registerReview(router)
+	s.registerConflicts(router)
 	syncRoutes{s}.registerSync(router)
-	syncRoutes{s}.registerSettling(router)
+	syncRoutes{s}.registerCommitWait(router)
 	syncRoutes{s}.registerDevices(router)
 	deviceRoutes{s}.registerDiagnostics(router)
 	deviceRoutes{s}.registerManual(router)
 	s.registerNumbers(router)
-	syncRoutes{s}.registerStanding(router)
+	syncRoutes{s}.registerDeviceSettings(router)
 	configRoutes{s}.registerConfig(router)
-	configRoutes{s}.registerLevels(router)
+	configRoutes{s}.registerConfigForms(router)
 	s.registerAudit(router)
 	syncRoutes{s}.registerBundles(router)
 	deviceRoutes{s}.registerDevice(router)
 	deviceRoutes{s}.registerDrafts(router)
 }
 
-// Handle registers one operation: method and path below Base, an id for clients and a summary for people.
+// Handle registers a JSON operation. path is relative to Base, and id is the OpenAPI operation id.
 func Handle[I, O any](router huma.API, method, path, id, summary string, handle func(context.Context, *I) (*O, error)) {
 	register(router, huma.Operation{OperationID: id, Method: method, Path: Base + path, Summary: summary}, handle)
 }
 
-// HandleChunk is operation for the pieces of files, whose content nobody reads twice to check it: handle bounds it.
+// HandleChunk is like Handle for uploads of file chunks. It skips body validation, which would parse the content twice, so handle must
+// check the size.
 func HandleChunk[I, O any](router huma.API, method, path, id, summary string, handle func(context.Context, *I) (*O, error)) {
 	register(router, huma.Operation{OperationID: id, Method: method, Path: Base + path, Summary: summary, SkipValidateBody: true}, handle)
 }
 
 func register[I, O any](router huma.API, o huma.Operation, handle func(context.Context, *I) (*O, error)) {
-	o.DefaultStatus, o.MaxBodyBytes = http.StatusOK, bodyBytesMax
+	o.DefaultStatus, o.MaxBodyBytes = http.StatusOK, maxBodyBytes
 	huma.Register(router, o, func(ctx context.Context, input *I) (*O, error) {
 		output, err := handle(ctx, input)
 		if err != nil {
@@ -124,15 +125,16 @@ func register[I, O any](router huma.API, o huma.Operation, handle func(context.C
 	})
 }
 
-// bodyBytesMax bounds a request: an edit of limit.EditBytesMax as JSON, escaped.
-const bodyBytesMax = 4 << 20
+// maxBodyBytes limits a request body. It fits an edit of limit.EditBytesMax as escaped JSON.
+const maxBodyBytes = 4 << 20
 
-// Body is an answer with a JSON body.
+// Body is a response with a JSON body.
 type Body[T any] struct{ Body T }
 
-// None is the input of an operation without any.
+// None is the input of an operation without parameters.
 type None struct{}
 
+// Respond wraps value in a response body, or returns err if it is not nil.
 func Respond[T any](value T, err error) (*Body[T], error) {
 	if err != nil {
 		return nil, err
@@ -140,7 +142,7 @@ func Respond[T any](value T, err error) (*Body[T], error) {
 	return &Body[T]{value}, nil
 }
 
-// Services gives the services of a set-up site, or a fault that sends the caller to the first run.
+// Services returns the site's services. It fails if the device has no site yet, was wiped, or has a locked data folder.
 func (s *Server) Services(op string) (*Services, error) {
 	services := s.program.Services()
 	if wiped := s.program.Wiped(); services == nil && wiped != "" {

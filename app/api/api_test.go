@@ -12,13 +12,13 @@ import (
 	"holdfast/app/program"
 )
 
-func handler() http.Handler {
+func newTestHandler() http.Handler {
 	return api.New(api.Config{Modules: program.APIModules(), Version: "test", Log: slog.New(slog.DiscardHandler)})
 }
 
 func TestTheAPIDescribesItself(t *testing.T) {
 	answer := httptest.NewRecorder()
-	handler().ServeHTTP(answer, httptest.NewRequest(http.MethodGet, api.Base+"/openapi.json", nil))
+	newTestHandler().ServeHTTP(answer, httptest.NewRequest(http.MethodGet, api.Base+"/openapi.json", nil))
 	var description struct {
 		OpenAPI string                    `json:"openapi"`
 		Paths   map[string]map[string]any `json:"paths"`
@@ -36,11 +36,11 @@ func TestTheAPIDescribesItself(t *testing.T) {
 	}
 }
 
-// What a browser stores lies on the disk in the clear, whatever the data folder is.
+// A browser's cache is unencrypted on disk, even if the data folder is encrypted.
 func TestBrowsersStoreNoAnswer(t *testing.T) {
 	for _, path := range []string{"/openapi.json", "/nothing", "/records/x/attachments/y/content"} {
 		answer := httptest.NewRecorder()
-		handler().ServeHTTP(answer, httptest.NewRequest(http.MethodGet, api.Base+path, nil))
+		newTestHandler().ServeHTTP(answer, httptest.NewRequest(http.MethodGet, api.Base+path, nil))
 		if got := answer.Header().Get("Cache-Control"); !strings.Contains(got, "no-store") {
 			t.Errorf("%s answers %d with Cache-Control %q", path, answer.Code, got)
 		}

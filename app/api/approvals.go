@@ -20,50 +20,50 @@ import (
 	"holdfast/backend/service/approval"
 )
 
-// ApprovalView is how it stands with a record that people decide on.
+// ApprovalView is the status of a record's current approval round.
 type ApprovalView struct {
-	Round        string          `json:"round" doc:"goes back with a vote, so that it holds for what was shown"`
+	Round        string          `json:"round" doc:"send it back with a vote, so that the vote applies to the round that was shown"`
 	Outcome      string          `json:"outcome" enum:"waiting,approved,refused"`
-	Open         bool            `json:"open" doc:"whether a decision is still asked for"`
-	Until        *time.Time      `json:"until,omitempty" doc:"from then on whoever may approve by their role may decide alone"`
-	May          bool            `json:"may" doc:"whether you are asked, or stand in for somebody who is"`
-	Escalated    bool            `json:"escalated,omitempty" doc:"the time of those who are asked is over, and your answer decides alone"`
+	Open         bool            `json:"open" doc:"whether the round still accepts votes"`
+	Until        *time.Time      `json:"until,omitempty" doc:"the deadline, after which anybody with an approver role can decide alone"`
+	May          bool            `json:"may" doc:"whether you can vote, as an approver or a delegate"`
+	Escalated    bool            `json:"escalated,omitempty" doc:"the deadline has passed, and your vote alone decides"`
 	Reassignable []string        `json:"reassignable,omitempty" doc:"the ids of the approvers whose pending approval you may reassign"`
 	NoApprover   bool            `json:"noApprover,omitempty" doc:"nobody is eligible to approve; it is routed as soon as somebody is"`
 	Assignable   bool            `json:"assignable,omitempty" doc:"it has no approver, and you may assign one"`
-	For          *Ref            `json:"for,omitempty" doc:"in whose place you would decide"`
+	For          *Ref            `json:"for,omitempty" doc:"the approver on whose behalf you would vote"`
 	Groups       []ApprovalGroup `json:"groups"`
-	Late         int             `json:"late" doc:"votes given after it was decided; they are kept and count for nothing"`
+	Late         int             `json:"late" doc:"the number of votes cast after the decision; they are kept but not counted"`
 }
 
-// ApprovalGroup are people of whom some have to agree.
+// ApprovalGroup is a group of approvers, of whom a given number must approve.
 type ApprovalGroup struct {
 	Label    string  `json:"label"`
 	Needed   int     `json:"needed"`
 	Yes      int     `json:"yes"`
 	Outcome  string  `json:"outcome" enum:"waiting,approved,refused"`
-	Advisory bool    `json:"advisory,omitempty" doc:"its votes are advice"`
+	Advisory bool    `json:"advisory,omitempty" doc:"the group's votes are not binding"`
 	People   []Voter `json:"people"`
 }
 
-// Voter is somebody who is asked, with what they said.
+// Voter is an approver with their vote, if they have cast one.
 type Voter struct {
 	Person  Ref        `json:"person"`
 	Vote    string     `json:"vote,omitempty" enum:"yes,no"`
 	Reason  string     `json:"reason,omitempty"`
-	By      *Ref       `json:"by,omitempty" doc:"who voted in their place"`
+	By      *Ref       `json:"by,omitempty" doc:"the delegate who voted on their behalf"`
 	At      *time.Time `json:"at,omitempty"`
-	Pending bool       `json:"pending,omitempty" doc:"not agreed yet"`
+	Pending bool       `json:"pending,omitempty" doc:"not committed yet"`
 }
 
-// AskedOf is a record that waits for somebody's decision.
+// PendingApproval is a record that awaits approval.
 type AskedOf struct {
 	Record   Ref          `json:"record"`
 	Approval ApprovalView `json:"approval"`
-	Change   *ChangeBrief `json:"change,omitempty" doc:"where it is a change"`
+	Change   *ChangeBrief `json:"change,omitempty" doc:"present if the record is a change"`
 }
 
-// AskedOfYou are the records that wait for yours.
+// PendingApprovals lists the records that await the current user's approval.
 type AskedOfYou struct {
 	Records []AskedOf `json:"records"`
 }
@@ -72,9 +72,9 @@ type voteInput struct {
 	ByID
 	Body struct {
 		Approve bool   `json:"approve"`
-		Reason  string `json:"reason,omitempty" doc:"compulsory with a refusal"`
-		Round   string `json:"round,omitempty" doc:"the one that was shown; left out: the present one"`
-		Meeting string `json:"meeting,omitempty" doc:"the meeting of the board in which it is said; its chair answers for all who are there"`
+		Reason  string `json:"reason,omitempty" doc:"required for a rejection"`
+		Round   string `json:"round,omitempty" doc:"the round that was shown; defaults to the current one"`
+		Meeting string `json:"meeting,omitempty" doc:"the CAB meeting in which the vote is cast; its chair votes for all attendees"`
 	}
 }
 
@@ -87,7 +87,7 @@ type reassignInput struct {
 }
 
 func (s *Server) registerApprovals(router huma.API) {
-	Handle(router, http.MethodGet, "/approvals", "list-approvals", "What waits for your decision", s.approvals)
+	Handle(router, http.MethodGet, "/approvals", "list-approvals", "What waits for your decision", s.listApprovals)
 	Handle(router, http.MethodPost, "/records/{id}/vote", "vote", "Approve or refuse what a record asks for", s.vote)
 	Handle(router, http.MethodPost, "/records/{id}/reassign-approval", "reassign-approval", "Reassign a pending approval", s.reassignApproval)
 }
@@ -113,7 +113,7 @@ func (s *Server) reassignApproval(ctx context.Context, in *reassignInput) (*Body
 	return Respond(v.RecordView(state), nil)
 }
 
-func (s *Server) approvals(_ context.Context, _ *struct{}) (*Body[AskedOfYou], error) {
+func (s *Server) listApprovals(_ context.Context, _ *struct{}) (*Body[AskedOfYou], error) {
 	v, err := s.Services("api.approvals")
 	if err != nil {
 		return nil, err
@@ -121,18 +121,18 @@ func (s *Server) approvals(_ context.Context, _ *struct{}) (*Body[AskedOfYou], e
 	return Respond(v.Approvals())
 }
 
-// Approvals gives what waits for the actor's decision.
+// PendingApprovals returns the records that await the actor's vote, earliest deadline first.
 func (v *Services) Approvals() (AskedOfYou, error) {
 	all := AskedOfYou{Records: []AskedOf{}}
 	r := v.NewReading()
-	var asked []*query.Table
+	var tables []*query.Table
 	for _, kind := range v.Kinds {
-		if table := v.Tables.For(kind.Name); kind.Has(trait.Approved) && table != nil && !slices.Contains(asked, table) {
-			asked = append(asked, table)
+		if table := v.Tables.For(kind.Name); kind.Has(trait.Approved) && table != nil && !slices.Contains(tables, table) {
+			tables = append(tables, table)
 		}
 	}
-	for _, table := range asked {
-		for _, id := range undecided(v, table) {
+	for _, table := range tables {
+		for _, id := range approvalCandidates(v, table) {
 			state, err := v.Store.View(id)
 			if err != nil {
 				return all, err
@@ -140,7 +140,7 @@ func (v *Services) Approvals() (AskedOfYou, error) {
 			if state == nil {
 				continue
 			}
-			if view := v.ApprovalView(state); view != nil && view.May && (view.Escalated || view.waitsFor(v.Actor.Person.String())) {
+			if view := v.ApprovalView(state); view != nil && view.May && (view.Escalated || view.awaitsVoteFrom(v.Actor.Person.String())) {
 				pending := AskedOf{Record: *v.Ref(id), Approval: *view}
 				if brief := v.presenter(state.Kind).ApprovalBrief; brief != nil {
 					pending.Change = brief(r, state)
@@ -155,8 +155,9 @@ func (v *Services) Approvals() (AskedOfYou, error) {
 	return all, nil
 }
 
-// undecided gives the records for which anybody is waited for, since their time may be over, and those that no leader has routed yet.
-func undecided(v *Services, table *query.Table) []record.ID {
+// approvalCandidates returns the records that await any approver, since they may have escalated to the actor, and those that the leader
+// has not routed yet.
+func approvalCandidates(v *Services, table *query.Table) []record.ID {
 	var ids []record.ID
 	if people := slices.DeleteFunc(table.Keys(trait.FieldDeciders), func(key string) bool { return key == query.None }); len(people) > 0 {
 		ids = table.Having(map[string][]string{trait.FieldDeciders: people})
@@ -174,8 +175,8 @@ func undecided(v *Services, table *query.Table) []record.ID {
 	return ids
 }
 
-// waitsFor reports whether a group that has not decided has a person in it, or the one whom they stand in for.
-func (a *ApprovalView) waitsFor(person string) bool {
+// awaitsVoteFrom reports whether an undecided group contains the person, or the approver for whom they are a delegate.
+func (a *ApprovalView) awaitsVoteFrom(person string) bool {
 	if a.For != nil {
 		person = a.For.ID
 	}
@@ -184,7 +185,7 @@ func (a *ApprovalView) waitsFor(person string) bool {
 	})
 }
 
-// CompareDeadlines puts what has to be done by a time before what has not.
+// CompareDeadlines orders deadlines earliest first. A nil deadline sorts last.
 func CompareDeadlines(a, b *time.Time) int {
 	switch {
 	case a == nil && b == nil:
@@ -209,16 +210,16 @@ func (s *Server) vote(ctx context.Context, in *voteInput) (*Body[RecordView], er
 		}
 	}
 	if in.Body.Meeting != "" {
-		_, held, err := s.LoadRecord(ctx, "api.vote", in.Body.Meeting)
+		_, meeting, err := s.LoadRecord(ctx, "api.vote", in.Body.Meeting)
 		if err != nil {
 			return nil, err
 		}
-		if !v.presenter(held.Kind).HostsVotes {
+		if !v.presenter(meeting.Kind).HostsVotes {
 			return nil, fault.New(fault.NotFound, "api.vote", "This is no meeting.")
 		}
-		ballot.Meeting = held.ID
-		// The link keeps it on the agenda once it is decided. A member who may not edit answers all the same.
-		if _, err := v.Desk.Link(ctx, v.Actor, held.ID, link.RelatesTo, state.ID); err != nil && !fault.Is(err, fault.Forbidden) {
+		ballot.Meeting = meeting.ID
+		// The link keeps the record on the agenda after the decision. A member without permission to edit can still vote.
+		if _, err := v.Desk.Link(ctx, v.Actor, meeting.ID, link.RelatesTo, state.ID); err != nil && !fault.Is(err, fault.Forbidden) {
 			return nil, err
 		}
 	}
@@ -226,62 +227,63 @@ func (s *Server) vote(ctx context.Context, in *voteInput) (*Body[RecordView], er
 	if state, err = v.Desk.Approvals().Vote(ctx, v.Actor, state.ID, ballot); err != nil {
 		return nil, err
 	}
-	return Respond(v.RecordView(state), settleLateVotes(ctx, v, state))
+	return Respond(v.RecordView(state), dismissLateVotes(ctx, v, state))
 }
 
-// settleLateVotes puts aside a person's votes on a record that came too late, once they have answered anew.
-func settleLateVotes(ctx context.Context, v *Services, state *record.State) error {
-	var outrun []record.EditID
+// dismissLateVotes dismisses the actor's votes on a record that were parked because their round had closed. It runs after the actor has
+// voted again.
+func dismissLateVotes(ctx context.Context, v *Services, state *record.State) error {
+	var lateVotes []record.EditID
 	_, err := parkedViews(ctx, v, func(p store.ParkedEdit) bool {
 		late := p.Outcome.Reason != nil && p.Outcome.Reason.Code == string(desk.RoundClosed)
 		if late && p.Edit.Author == v.Actor.Person && p.Edit.Mutations[0].Record == state.ID {
-			outrun = append(outrun, p.Edit.ID)
+			lateVotes = append(lateVotes, p.Edit.ID)
 		}
 		return false
 	})
-	if err != nil || len(outrun) == 0 {
+	if err != nil || len(lateVotes) == 0 {
 		return err
 	}
-	if _, err = v.Edit(ctx, state.ID, "settle", record.Mutation{Op: record.OpSettle, Seen: outrun}); fault.Is(err, fault.Forbidden) {
-		return nil // it is left to somebody who may edit
+	if _, err = v.Edit(ctx, state.ID, "settle", record.Mutation{Op: record.OpSettle, Seen: lateVotes}); fault.Is(err, fault.Forbidden) {
+		return nil // somebody with permission to edit must dismiss them
 	}
 	return err
 }
 
-// ApprovalView gives how it stands with what a record asks for; nil where nobody was asked.
+// ApprovalView returns the approval status of a record for the actor, or nil if no approval was requested.
 func (v *Services) ApprovalView(state *record.State) *ApprovalView {
-	stands := v.Desk.Approvals().ApprovalOf(state, v.Actor.Person)
-	if stands == nil {
+	status := v.Desk.Approvals().ApprovalOf(state, v.Actor.Person)
+	if status == nil {
 		return nil
 	}
 	view := &ApprovalView{
-		Round: stands.Round.ID.String(), Outcome: string(stands.Result.Outcome), Open: stands.Open, Late: len(stands.Result.Late), Groups: []ApprovalGroup{},
-		NoApprover: stands.NoApprover,
+		Round: status.Round.ID.String(), Outcome: string(status.Result.Outcome), Open: status.Open, Late: len(status.Result.Late), Groups: []ApprovalGroup{},
+		NoApprover: status.NoApprover,
 	}
-	if stands.Round.Until != 0 {
-		until := stands.Round.Until.Time()
+	if status.Round.Until != 0 {
+		until := status.Round.Until.Time()
 		view.Until = &until
 	}
 	voted := func(seat record.ID) *approval.Vote {
-		for i := range stands.Result.Counted {
-			if stands.Result.Counted[i].Seat == seat {
-				return &stands.Result.Counted[i]
+		for i := range status.Result.Counted {
+			if status.Result.Counted[i].Seat == seat {
+				return &status.Result.Counted[i]
 			}
 		}
 		return nil
 	}
-	if stands.Seat != (record.ID{}) && voted(stands.Seat) == nil {
+	if status.Seat != (record.ID{}) && voted(status.Seat) == nil {
 		view.May = true
-		if stands.Seat != v.Actor.Person {
-			view.For = v.Ref(stands.Seat)
+		if status.Seat != v.Actor.Person {
+			view.For = v.Ref(status.Seat)
 		}
 	}
-	if stands.Open && stands.Result.Outcome == approval.Waiting && v.Desk.Approvals().Escalated(state, v.Actor.Person, v.Now()) {
+	if status.Open && status.Result.Outcome == approval.Waiting && v.Desk.Approvals().Escalated(state, v.Actor.Person, v.Now()) {
 		view.May, view.Escalated, view.For = true, true, nil
 	}
-	if may, err := v.Desk.May(v.Actor.Person, []string{policy.ApprovalReassign}); err == nil && may[policy.ApprovalReassign] && stands.Open {
-		view.Assignable = stands.NoApprover
-		for _, seat := range stands.Result.Open() {
+	if may, err := v.Desk.May(v.Actor.Person, []string{policy.ApprovalReassign}); err == nil && may[policy.ApprovalReassign] && status.Open {
+		view.Assignable = status.NoApprover
+		for _, seat := range status.Result.Open() {
 			view.Reassignable = append(view.Reassignable, seat.String())
 		}
 	}
@@ -289,8 +291,8 @@ func (v *Services) ApprovalView(state *record.State) *ApprovalView {
 	for _, edit := range v.Store.PendingOf(state.ID) {
 		tentative[edit.ID.String()] = true
 	}
-	for _, group := range stands.Result.Groups {
-		one := ApprovalGroup{
+	for _, group := range status.Result.Groups {
+		groupView := ApprovalGroup{
 			Label: group.Label, Needed: group.Needed, Yes: group.Yes, Outcome: string(group.Outcome), Advisory: group.Advisory, People: []Voter{},
 		}
 		for _, seat := range group.Seats {
@@ -305,17 +307,17 @@ func (v *Services) ApprovalView(state *record.State) *ApprovalView {
 					voter.By = v.Ref(vote.By)
 				}
 			}
-			one.People = append(one.People, voter)
+			groupView.People = append(groupView.People, voter)
 		}
-		view.Groups = append(view.Groups, one)
+		view.Groups = append(view.Groups, groupView)
 	}
 	return view
 }
 
-// ChangeBrief is what somebody has to know of a change who decides on it in a list.
+// ChangeSummary holds the facts that an approver needs to decide on a change from a list.
 type ChangeBrief struct {
 	Risk      string     `json:"risk"`
 	Emergency bool       `json:"emergency"`
 	Start     *time.Time `json:"start"`
-	Clashes   int        `json:"clashes" doc:"while it waits for approval"`
+	Clashes   int        `json:"clashes" doc:"the number of schedule conflicts, while the change awaits approval"`
 }

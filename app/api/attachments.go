@@ -21,46 +21,47 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Files are the attached files of this device.
+// Files stores the content of attachments on this device.
 type Files interface {
-	// Room refuses when a file of size bytes has no room here. Upload, Extend, Adopt and Abandon take a file in, piece by piece, under the id of its item.
+	// CheckDiskSpace fails if this device has no space for size bytes. The next four methods receive a file in chunks, keyed by its item
+	// id.
 	Room(size int64) error
 	Upload(item record.ID) int64
 	Extend(ctx context.Context, item record.ID, offset int64, chunk []byte) (int64, error)
 	Adopt(ctx context.Context, item record.ID, size int64, want record.Hash) (record.Hash, error)
 	Abandon(item record.ID) error
-	// Open opens a file that is here; Standing tells how far one is, Fetch asks for it now.
+	// Open opens a file that is stored locally. Status reports its download progress, and Fetch requests it now.
 	Open(hash record.Hash) (io.ReadSeekCloser, error)
 	Standing(hash record.Hash) FileStanding
 	Fetch(hash record.Hash) error
-	// Policy gives which files this device keeps, and whether that is fixed.
+	// Policy returns which files this device stores, and whether the user is barred from changing that.
 	Policy() (policy prefs.Files, fixed bool)
 	SetPolicy(policy prefs.Files) error
 	Figures() (FileFigures, error)
 }
 
-// The ways in which a file may be here or not.
+// The download states of a file.
 const (
-	FileHere      = "here"      // whole and verified
-	FileComing    = "coming"    // a peer sends it now
-	FileWaiting   = "waiting"   // it comes as soon as a device that holds it is reached
-	FileElsewhere = "elsewhere" // this device does not ask for it by itself
+	FileHere      = "here"      // complete and verified
+	FileComing    = "coming"    // a peer is sending it
+	FileWaiting   = "waiting"   // it is downloaded as soon as a device that has it is reachable
+	FileElsewhere = "elsewhere" // this device downloads it only on request
 )
 
-// FileStanding is how far a file is here.
+// FileStatus is the download status of a file.
 type FileStanding struct {
 	State    string
-	Received int64 // bytes, while it is not whole
+	Received int64 // bytes received so far, while the file is incomplete
 }
 
-// FileFigures count the attached files of all records.
+// FileStats counts the attachments of all records.
 type FileFigures struct {
-	Files int   `json:"files" doc:"attached to any record"`
-	Here  int   `json:"here" doc:"of them on this device"`
-	Bytes int64 `json:"bytes" doc:"that those take"`
+	Files int   `json:"files" doc:"the number of attachments on all records"`
+	Here  int   `json:"here" doc:"how many of them are stored on this device"`
+	Bytes int64 `json:"bytes" doc:"the size of those stored on this device"`
 }
 
-// Attachment is one file that hangs on a record.
+// Attachment is a file attached to a record.
 type Attachment struct {
 	Item     string    `json:"item"`
 	Name     string    `json:"name"`
@@ -69,36 +70,36 @@ type Attachment struct {
 	By       *Ref      `json:"by"`
 	At       time.Time `json:"at"`
 	Device   NamedID   `json:"device" doc:"where it was attached"`
-	Pending  bool      `json:"pending" doc:"not yet agreed"`
+	Pending  bool      `json:"pending" doc:"not committed yet"`
 	State    string    `json:"state" enum:"here,coming,waiting,elsewhere"`
-	Received int64     `json:"received" doc:"bytes that are here"`
-	Picture  bool      `json:"picture" doc:"may be shown in place"`
+	Received int64     `json:"received" doc:"bytes downloaded so far"`
+	Picture  bool      `json:"picture" doc:"an image that can be shown inline"`
 	Internal bool      `json:"internal,omitempty" doc:"it belongs to an internal note, and cannot be sent with a reply"`
-	Signer   string    `json:"signer,omitempty" doc:"of a signature: who gave it"`
-	On       *Ref      `json:"on,omitempty" doc:"the merged ticket on which it hangs; its path is that ticket's"`
+	Signer   string    `json:"signer,omitempty" doc:"for a signature: the person who signed"`
+	On       *Ref      `json:"on,omitempty" doc:"the merged ticket to which it is attached; use that ticket's id in its path"`
 }
 
-// Attachments are the files of a record, oldest first.
+// Attachments lists the files of a record, oldest first.
 type Attachments struct {
 	Attachments []Attachment `json:"attachments"`
 }
 
-// FileWish announces a file to attach.
+// UploadRequest describes a file that is about to be attached.
 type FileWish struct {
 	Name  string `json:"name"`
 	Size  int64  `json:"size" minimum:"0"`
 	Media string `json:"media,omitempty" doc:"type and subtype; application/octet-stream when left out"`
 }
 
-// Upload is a file on its way in.
+// Upload is the progress of an upload.
 type Upload struct {
 	Item     string `json:"item"`
 	Name     string `json:"name" doc:"the name that it will have"`
-	Received int64  `json:"received" doc:"bytes that are here; go on from there"`
-	Attached bool   `json:"attached" doc:"it hangs on the record already"`
+	Received int64  `json:"received" doc:"bytes received so far; resume at this offset"`
+	Attached bool   `json:"attached" doc:"the file is already attached to the record"`
 }
 
-// ByItem names a file of a record in a path.
+// ByItem holds the path parameters that identify an attachment.
 type ByItem struct {
 	ByID
 	Item string `path:"item" format:"uuid"`
@@ -121,9 +122,9 @@ type attachInput struct {
 	ByItem
 	Body struct {
 		FileWish
-		SHA256 string `json:"sha256,omitempty" doc:"of the content, in hexadecimal; other content is refused"`
-		Signer string `json:"signer,omitempty" doc:"of a signature: who gives it"`
-		Signed string `json:"signed,omitempty" doc:"of a signature: what is signed, as the visits' statement says"`
+		SHA256 string `json:"sha256,omitempty" doc:"the hexadecimal hash of the content; content that does not match is rejected"`
+		Signer string `json:"signer,omitempty" doc:"for a signature: the person who signs"`
+		Signed string `json:"signed,omitempty" doc:"for a signature: the statement returned with the visits"`
 	}
 }
 
@@ -171,19 +172,19 @@ func attachmentList(v *Services, state *record.State) Attachments {
 	}
 	view, entries := Attachments{Attachments: []Attachment{}}, entryfile.Of(state)
 	for _, f := range attachment.Of(state) {
-		standing := v.Files.Standing(f.Blob)
+		status := v.Files.Standing(f.Blob)
 		view.Attachments = append(view.Attachments, Attachment{
 			Item: f.ID.String(), Name: f.Name, Media: f.Media, Size: f.Size, By: v.Ref(f.Origin.Author), At: OriginTime(f.Origin),
-			Device: v.device(f.Origin.Edit.Device), Pending: tentative[f.Origin.Edit],
-			State: standing.State, Received: standing.Received, Picture: attachment.Picture(f.Media), Signer: f.Signer,
+			Device: v.deviceName(f.Origin.Edit.Device), Pending: tentative[f.Origin.Edit],
+			State: status.State, Received: status.Received, Picture: attachment.Picture(f.Media), Signer: f.Signer,
 			Internal: entries.Internal(f.ID),
 		})
 	}
 	return view
 }
 
-// uploading finds record and item of a path.
-func (s attachmentRoutes) uploading(ctx context.Context, op string, in *ByItem) (*Services, *record.State, record.ID, error) {
+// loadUploadTarget loads the record and parses the item id of a request.
+func (s attachmentRoutes) loadUploadTarget(ctx context.Context, op string, in *ByItem) (*Services, *record.State, record.ID, error) {
 	v, state, err := s.LoadRecord(ctx, op, in.ID)
 	if err != nil {
 		return nil, nil, record.ID{}, err
@@ -195,17 +196,17 @@ func (s attachmentRoutes) uploading(ctx context.Context, op string, in *ByItem) 
 	return v, state, item, err
 }
 
-// file gives the file that a wish describes, with a harmless name and type.
-func (w *FileWish) file(item record.ID) attachment.File {
+// toFile converts the request to an attachment with a sanitised name and media type.
+func (w *FileWish) toFile(item record.ID) attachment.File {
 	return attachment.File{ID: item, Name: attachment.Name(w.Name), Size: w.Size, Media: attachment.Media(w.Media)}
 }
 
 func (s attachmentRoutes) beginUpload(ctx context.Context, in *uploadInput) (*Body[Upload], error) {
-	v, state, item, err := s.uploading(ctx, "api.beginUpload", &in.ByItem)
+	v, state, item, err := s.loadUploadTarget(ctx, "api.beginUpload", &in.ByItem)
 	if err != nil {
 		return nil, err
 	}
-	f := in.Body.file(item)
+	f := in.Body.toFile(item)
 	view := Upload{Item: in.Item, Name: f.Name, Received: v.Files.Upload(item)}
 	if _, view.Attached = attachment.Find(state, item); view.Attached {
 		view.Received = f.Size
@@ -218,7 +219,7 @@ func (s attachmentRoutes) beginUpload(ctx context.Context, in *uploadInput) (*Bo
 }
 
 func (s attachmentRoutes) uploadBytes(ctx context.Context, in *bytesInput) (*Body[Upload], error) {
-	v, _, item, err := s.uploading(ctx, "api.uploadBytes", &in.ByItem)
+	v, _, item, err := s.loadUploadTarget(ctx, "api.uploadBytes", &in.ByItem)
 	if err != nil {
 		return nil, err
 	}
@@ -228,14 +229,14 @@ func (s attachmentRoutes) uploadBytes(ctx context.Context, in *bytesInput) (*Bod
 
 func (s attachmentRoutes) attach(ctx context.Context, in *attachInput) (*Body[Attachments], error) {
 	const op = "api.attach"
-	v, state, item, err := s.uploading(ctx, op, &in.ByItem)
+	v, state, item, err := s.loadUploadTarget(ctx, op, &in.ByItem)
 	if err != nil {
 		return nil, err
 	}
-	if _, there := attachment.Find(state, item); there {
+	if _, exists := attachment.Find(state, item); exists {
 		return Respond(attachmentList(v, state), nil)
 	}
-	f := in.Body.file(item)
+	f := in.Body.toFile(item)
 	f.Signer, f.Signed = strings.TrimSpace(in.Body.Signer), in.Body.Signed
 	if err := v.Desk.MayAttach(v.Actor, state.ID, f); err != nil {
 		return nil, err
@@ -258,16 +259,16 @@ func (s attachmentRoutes) attach(ctx context.Context, in *attachInput) (*Body[At
 }
 
 func (s attachmentRoutes) cancelUpload(ctx context.Context, in *ByItem) (*Body[Upload], error) {
-	v, _, item, err := s.uploading(ctx, "api.cancelUpload", in)
+	v, _, item, err := s.loadUploadTarget(ctx, "api.cancelUpload", in)
 	if err != nil {
 		return nil, err
 	}
 	return Respond(Upload{Item: in.Item}, v.Files.Abandon(item))
 }
 
-// attached finds a file of a record.
-func (s attachmentRoutes) attached(ctx context.Context, op string, in *ByItem) (*Services, *record.State, attachment.File, error) {
-	v, state, item, err := s.uploading(ctx, op, in)
+// loadAttachment loads the record and the attachment that a request names. It fails with fault.NotFound if either is missing.
+func (s attachmentRoutes) loadAttachment(ctx context.Context, op string, in *ByItem) (*Services, *record.State, attachment.File, error) {
+	v, state, item, err := s.loadUploadTarget(ctx, op, in)
 	if err != nil {
 		return nil, nil, attachment.File{}, err
 	}
@@ -279,7 +280,7 @@ func (s attachmentRoutes) attached(ctx context.Context, op string, in *ByItem) (
 }
 
 func (s attachmentRoutes) fetchAttachment(ctx context.Context, in *ByItem) (*Body[Attachments], error) {
-	v, state, f, err := s.attached(ctx, "api.fetchAttachment", in)
+	v, state, f, err := s.loadAttachment(ctx, "api.fetchAttachment", in)
 	if err != nil {
 		return nil, err
 	}
@@ -290,7 +291,7 @@ func (s attachmentRoutes) fetchAttachment(ctx context.Context, in *ByItem) (*Bod
 }
 
 func (s attachmentRoutes) attachmentContent(ctx context.Context, in *ByItem) (*huma.StreamResponse, error) {
-	v, _, f, err := s.attached(ctx, "api.attachmentContent", in)
+	v, _, f, err := s.loadAttachment(ctx, "api.attachmentContent", in)
 	if err != nil {
 		return nil, ProblemFrom(err)
 	}
@@ -301,18 +302,19 @@ func (s attachmentRoutes) attachmentContent(ctx context.Context, in *ByItem) (*h
 	return &huma.StreamResponse{Body: func(c huma.Context) {
 		defer content.Close()
 		r, w := humago.Unwrap(c)
-		if err := serve(w, r, &f, content); err != nil {
-			// Nothing of the file was sent yet; only a broken answer tells the caller so.
+		if err := serveAttachment(w, r, &f, content); err != nil {
+			// No content was sent yet. Aborting the response is the only way left to signal the error.
 			panic(http.ErrAbortHandler)
 		}
 	}}, nil
 }
 
-// sniffBytes is how much of a file tells its type.
+// sniffBytes is the number of leading bytes used to detect a file's media type.
 const sniffBytes = 512
 
-// serve answers with a file such that nothing in it can run: a picture is shown in place if its bytes are one, everything else is for saving.
-func serve(w http.ResponseWriter, r *http.Request, f *attachment.File, content io.ReadSeeker) error {
+// serveAttachment sends a file so that no active content can run. An image is shown inline if its bytes match its media type;
+// everything else is a download.
+func serveAttachment(w http.ResponseWriter, r *http.Request, f *attachment.File, content io.ReadSeeker) error {
 	head := make([]byte, sniffBytes)
 	n, err := io.ReadFull(content, head)
 	if err != nil && n == 0 && f.Size > 0 {
@@ -341,12 +343,12 @@ func serve(w http.ResponseWriter, r *http.Request, f *attachment.File, content i
 	return nil
 }
 
-// FilePolicy says which attached files this device keeps.
+// FilePolicy says which attachments this device stores.
 type FilePolicy struct {
 	Keep      string      `json:"keep" enum:"all,recent,demand"`
-	Days      int         `json:"days" minimum:"1" maximum:"3650" doc:"recent: how far back"`
-	Megabytes int         `json:"megabytes" minimum:"1" maximum:"1024" doc:"recent: how large a file may be"`
-	Fixed     bool        `json:"fixed" doc:"others rely on this device to keep all files"`
+	Days      int         `json:"days" minimum:"1" maximum:"3650" doc:"for recent: the maximum age in days"`
+	Megabytes int         `json:"megabytes" minimum:"1" maximum:"1024" doc:"for recent: the maximum file size"`
+	Fixed     bool        `json:"fixed" doc:"the policy cannot be changed, because other devices rely on this one to store all files"`
 	Figures   FileFigures `json:"figures"`
 }
 
@@ -360,8 +362,8 @@ type filePolicyInput struct {
 
 func filePolicyView(v *Services) (FilePolicy, error) {
 	policy, fixed := v.Files.Policy()
-	figures, err := v.Files.Figures()
-	view := FilePolicy{Keep: policy.Keep, Days: max(policy.Days, 1), Megabytes: max(policy.Megabytes, 1), Fixed: fixed, Figures: figures}
+	stats, err := v.Files.Figures()
+	view := FilePolicy{Keep: policy.Keep, Days: max(policy.Days, 1), Megabytes: max(policy.Megabytes, 1), Fixed: fixed, Figures: stats}
 	if view.Keep != prefs.KeepRecent && view.Keep != prefs.KeepDemand {
 		view.Keep = prefs.KeepAll
 	}

@@ -10,46 +10,47 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 )
 
-// Bundles are files that carry work between devices that do not reach each other: signed by who wrote them, encrypted for the devices that may read them.
+// Bundles writes and reads offline bundles: files that carry edits between devices without a network connection. A bundle is signed by
+// the device that wrote it and encrypted for the devices that may read it.
 type Bundles interface {
-	// Write begins to write one; what was written before is forgotten.
-	Write(ctx context.Context, wish BundleWish) (BundleJob, error)
+	// Write starts writing a bundle and discards the previous one.
+	Write(ctx context.Context, request BundleWish) (BundleJob, error)
 	// Part opens a part that was written. The caller closes it.
 	Part(id string, number int) (content io.ReadCloser, size int64, err error)
-	// Announce makes room for a file, Chunk takes its next piece.
+	// Announce reserves space for a file to upload, and Chunk receives its next chunk.
 	Announce(ctx context.Context, file BundleFile) (BundleFile, error)
 	Chunk(ctx context.Context, id string, number int, data []byte) error
-	// Read begins to read the files that were handed in, or to look into them.
-	Read(ctx context.Context, wish BundleReading) (BundleJob, error)
+	// Read starts importing the uploaded files, or only inspecting them.
+	Read(ctx context.Context, request BundleReading) (BundleJob, error)
 	Job(id string) (BundleJob, error)
 	Cancel(id string) error
-	// Waiting gives the bundles of which parts are missing; Forget drops one of them.
+	// Incomplete returns the bundles with missing parts, and Forget discards one of them.
 	Waiting() ([]BundleInfo, error)
 	Forget(bundle string) error
 }
 
-// BundleWish says what a bundle is to hold. What waits to be agreed is always in it.
+// WriteBundleRequest selects the content of a bundle. Tentative edits are always included.
 type BundleWish struct {
-	For       string `json:"for,omitempty" doc:"the id of the device that it is made for; any device when left out"`
-	Commits   string `json:"commits,omitempty" enum:"lacking,all,none" doc:"agreed changes: those beyond what its readers are known to hold, all, or none; lacking when left out"`
+	For       string `json:"for,omitempty" doc:"the id of the target device; defaults to any device"`
+	Commits   string `json:"commits,omitempty" enum:"lacking,all,none" doc:"which committed edits to include: lacking (the default; those that the recipients are not known to have), all or none"`
 	NoFiles   bool   `json:"noFiles,omitempty" doc:"leave attached files out"`
-	PartBytes int64  `json:"partBytes,omitempty" minimum:"0" doc:"how large one part may be, at least 4 MiB; one part of any size when left out"`
+	PartBytes int64  `json:"partBytes,omitempty" minimum:"0" doc:"the maximum size of a part, at least 4 MiB; defaults to a single part"`
 }
 
-// BundleFile is a file of a bundle on its way in.
+// BundleFile is a bundle file that is being uploaded.
 type BundleFile struct {
 	ID   string `json:"id,omitempty"`
 	Name string `json:"name"`
 	Size int64  `json:"size" minimum:"0"`
 }
 
-// BundleReading names the files to read.
+// ReadBundleRequest names the uploaded files to read.
 type BundleReading struct {
-	Files []string `json:"files" minItems:"1" maxItems:"9999" doc:"ids of files that were handed in"`
-	Look  bool     `json:"look,omitempty" doc:"only say what is inside, and change nothing"`
+	Files []string `json:"files" minItems:"1" maxItems:"9999" doc:"the ids of uploaded files"`
+	Look  bool     `json:"look,omitempty" doc:"only inspect the content, and change nothing"`
 }
 
-// BundleJob is one bundle being written or read.
+// BundleJob is the progress of writing or reading a bundle.
 type BundleJob struct {
 	ID      string         `json:"id"`
 	State   string         `json:"state" enum:"running,done,failed,cancelled"`
@@ -59,7 +60,7 @@ type BundleJob struct {
 	Read    *BundleRead    `json:"read,omitempty"`
 }
 
-// BundleWritten says what was written.
+// BundleWriteResult describes a bundle that was written.
 type BundleWritten struct {
 	Bundle      string        `json:"bundle"`
 	Parts       []int64       `json:"parts" nullable:"true" doc:"the size of each part in bytes"`
@@ -69,25 +70,25 @@ type BundleWritten struct {
 	FilesAbsent int           `json:"filesAbsent" doc:"attached files that are not on this device"`
 }
 
-// BundleSpace counts what a bundle holds of one space.
+// BundleSpace summarises a bundle's content for one space.
 type BundleSpace struct {
 	Space      string `json:"space"`
 	Generation string `json:"generation"`
-	Waiting    int    `json:"waiting" doc:"changes that were not agreed when the bundle was made"`
-	Agreed     int    `json:"agreed" doc:"agreed changes, one by one"`
-	From       string `json:"from,omitempty" doc:"the number of the first of them"`
-	To         string `json:"to,omitempty" doc:"the number of the last"`
-	Whole      bool   `json:"whole" doc:"the agreed state as a whole"`
-	Incomplete bool   `json:"incomplete" doc:"the writer no longer kept agreed changes that a reader may lack"`
+	Waiting    int    `json:"waiting" doc:"edits that were tentative when the bundle was written"`
+	Agreed     int    `json:"agreed" doc:"individual committed edits"`
+	From       string `json:"from,omitempty" doc:"the first commit number"`
+	To         string `json:"to,omitempty" doc:"the last commit number"`
+	Whole      bool   `json:"whole" doc:"contains a snapshot of the committed state"`
+	Incomplete bool   `json:"incomplete" doc:"the writer no longer had some committed edits that a recipient may need"`
 }
 
-// BundleRead says what came of reading files.
+// BundleReadResult is the result of reading bundle files.
 type BundleRead struct {
 	Files   []BundleFileRead `json:"files"`
 	Bundles []BundleInfo     `json:"bundles"`
 }
 
-// BundleFileRead says what became of one file.
+// BundleFileResult is the result of reading one file.
 type BundleFileRead struct {
 	Name    string   `json:"name"`
 	State   string   `json:"state" enum:"taken,known,refused"`
@@ -97,7 +98,7 @@ type BundleFileRead struct {
 	Trouble *Trouble `json:"trouble,omitempty"`
 }
 
-// BundleInfo is one bundle as far as it is known here.
+// BundleInfo describes a bundle, based on the parts that this device has seen.
 type BundleInfo struct {
 	Bundle  string        `json:"bundle"`
 	Made    time.Time     `json:"made"`
@@ -108,38 +109,38 @@ type BundleInfo struct {
 	Trust   string        `json:"trust,omitempty" enum:"trusted,expired,revoked"`
 	Parts   int           `json:"parts"`
 	Read    []int         `json:"read" doc:"parts that were read"`
-	Here    []int         `json:"here" doc:"parts that wait for others"`
+	Here    []int         `json:"here" doc:"parts that are stored until the missing ones arrive"`
 	Missing []int         `json:"missing"`
-	Spaces  []BundleSpace `json:"spaces" doc:"what is in the parts that were read now"`
+	Spaces  []BundleSpace `json:"spaces" doc:"the content of the parts that were just read"`
 	Files   int           `json:"files"`
-	Closed  int           `json:"closed" doc:"sections that are encrypted for others"`
+	Closed  int           `json:"closed" doc:"sections that are encrypted for other devices"`
 	Taken   []BundleTaken `json:"taken"`
-	// NewFiles counts attached files that are here now and were not before.
+	// NewFiles counts the attachments that this device did not have before.
 	NewFiles int      `json:"newFiles"`
-	Changed  bool     `json:"changed" doc:"something was not here before"`
+	Changed  bool     `json:"changed" doc:"the bundle contained something new"`
 	Trouble  *Trouble `json:"trouble,omitempty"`
 }
 
-// BundleTaken says what came of one space.
+// BundleSpaceResult is the result of importing one space from a bundle.
 type BundleTaken struct {
 	Space       string    `json:"space"`
-	New         int       `json:"new" doc:"waiting changes that were not here"`
+	New         int       `json:"new" doc:"tentative edits that were new to this device"`
 	Known       int       `json:"known"`
-	Aside       int       `json:"aside" doc:"changes that were set aside for a person"`
-	Left        int       `json:"left" doc:"waiting changes that could not be taken"`
+	Aside       int       `json:"aside" doc:"edits that were parked for review"`
+	Left        int       `json:"left" doc:"tentative edits that could not be imported"`
 	AgreedNew   int       `json:"agreedNew"`
 	AgreedKnown int       `json:"agreedKnown"`
 	AgreedLeft  int       `json:"agreedLeft"`
 	Whole       bool      `json:"whole"`
-	Why         []Trouble `json:"why" doc:"why something was left"`
+	Why         []Trouble `json:"why" doc:"why something was not imported"`
 }
 
-// BundlesWaiting are the bundles of which parts are missing.
+// IncompleteBundles lists the bundles with missing parts.
 type BundlesWaiting struct {
 	Bundles []BundleInfo `json:"bundles"`
 }
 
-// BundlePath names a bundle, or what is done with one, in a path.
+// BundlePath is the path parameter that identifies a bundle, a bundle file or a job.
 type BundlePath struct {
 	ID string `path:"id"`
 }
@@ -165,7 +166,7 @@ type readBundleInput struct{ Body BundleReading }
 
 func (s syncRoutes) registerBundles(router huma.API) {
 	Handle(router, http.MethodPost, "/bundles", "write-bundle", "Begin to write a bundle", s.writeBundle)
-	Handle(router, http.MethodGet, "/bundles/jobs/{id}", "get-bundle-job", "Progress of writing or reading a bundle", s.bundleJob)
+	Handle(router, http.MethodGet, "/bundles/jobs/{id}", "get-bundle-job", "Progress of writing or reading a bundle", s.getBundleJob)
 	Handle(
 		router,
 		http.MethodPost,
@@ -175,14 +176,14 @@ func (s syncRoutes) registerBundles(router huma.API) {
 		s.cancelBundle,
 	)
 	Handle(router, http.MethodPost, "/bundles/files", "announce-bundle-file", "Announce a file of a bundle", s.announceBundle)
-	Handle(router, http.MethodPut, "/bundles/files/{id}/chunks/{number}", "bundle-chunk", "Hand in a piece of the file, in order", s.bundleChunk)
+	Handle(router, http.MethodPut, "/bundles/files/{id}/chunks/{number}", "bundle-chunk", "Hand in a piece of the file, in order", s.uploadBundleChunk)
 	Handle(router, http.MethodPost, "/bundles/read", "read-bundle", "Begin to read files, or to look into them", s.readBundle)
-	Handle(router, http.MethodGet, "/bundles/waiting", "waiting-bundles", "Bundles of which parts are missing", s.waitingBundles)
+	Handle(router, http.MethodGet, "/bundles/waiting", "waiting-bundles", "Bundles of which parts are missing", s.listIncompleteBundles)
 	Handle(router, http.MethodPost, "/bundles/waiting/{id}/forget", "forget-bundle", "Drop the parts of a bundle that wait for others", s.forgetBundle)
 	huma.Register(router, huma.Operation{
 		OperationID: "bundle-part", Method: http.MethodGet, Path: Base + "/bundles/jobs/{id}/parts/{number}", Summary: "A part that was written",
 		Responses: map[string]*huma.Response{"200": {Description: "The part", Content: map[string]*huma.MediaType{"application/octet-stream": {}}}},
-	}, s.bundlePart)
+	}, s.downloadBundlePart)
 }
 
 func (s syncRoutes) writeBundle(ctx context.Context, in *writeBundleInput) (*Body[BundleJob], error) {
@@ -193,7 +194,7 @@ func (s syncRoutes) writeBundle(ctx context.Context, in *writeBundleInput) (*Bod
 	return Respond(v.Bundles.Write(ctx, in.Body))
 }
 
-func (s syncRoutes) bundleJob(_ context.Context, in *BundlePath) (*Body[BundleJob], error) {
+func (s syncRoutes) getBundleJob(_ context.Context, in *BundlePath) (*Body[BundleJob], error) {
 	v, err := s.Services("api.bundleJob")
 	if err != nil {
 		return nil, err
@@ -220,7 +221,7 @@ func (s syncRoutes) announceBundle(ctx context.Context, in *bundleFileInput) (*B
 	return Respond(v.Bundles.Announce(ctx, in.Body))
 }
 
-func (s syncRoutes) bundleChunk(ctx context.Context, in *bundleChunkInput) (*Body[BundleFile], error) {
+func (s syncRoutes) uploadBundleChunk(ctx context.Context, in *bundleChunkInput) (*Body[BundleFile], error) {
 	v, err := s.Services("api.bundleChunk")
 	if err != nil {
 		return nil, err
@@ -236,7 +237,7 @@ func (s syncRoutes) readBundle(ctx context.Context, in *readBundleInput) (*Body[
 	return Respond(v.Bundles.Read(ctx, in.Body))
 }
 
-func (s syncRoutes) waitingBundles(context.Context, *None) (*Body[BundlesWaiting], error) {
+func (s syncRoutes) listIncompleteBundles(context.Context, *None) (*Body[BundlesWaiting], error) {
 	v, err := s.Services("api.waitingBundles")
 	if err != nil {
 		return nil, err
@@ -257,7 +258,7 @@ func (s syncRoutes) forgetBundle(_ context.Context, in *BundlePath) (*Body[Bundl
 	return Respond(BundlesWaiting{waiting}, err)
 }
 
-func (s syncRoutes) bundlePart(_ context.Context, in *bundlePartInput) (*huma.StreamResponse, error) {
+func (s syncRoutes) downloadBundlePart(_ context.Context, in *bundlePartInput) (*huma.StreamResponse, error) {
 	v, err := s.Services("api.bundlePart")
 	if err != nil {
 		return nil, ProblemFrom(err)
@@ -272,7 +273,7 @@ func (s syncRoutes) bundlePart(_ context.Context, in *bundlePartInput) (*huma.St
 		stream.SetHeader("Content-Length", strconv.FormatInt(size, 10))
 		stream.SetHeader("Content-Disposition", "attachment")
 		if _, err := io.Copy(stream.BodyWriter(), content); err != nil {
-			// The head is sent: only cutting the answer short can tell the caller that it is not whole.
+			// The headers are already sent. Aborting is the only way to tell the client that the file is incomplete.
 			panic(http.ErrAbortHandler)
 		}
 	}}, nil

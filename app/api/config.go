@@ -8,14 +8,14 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 )
 
-// ConfigProblem is something wrong in a configuration file.
+// ConfigProblem is an error or a warning in a configuration file.
 type ConfigProblem struct {
 	File    string `json:"file"`
 	Line    int    `json:"line"`
 	Column  int    `json:"column"`
 	What    string `json:"what"`
 	Allowed string `json:"allowed,omitempty"`
-	Meant   string `json:"meant,omitempty" doc:"what is allowed and looks most like what stands there"`
+	Meant   string `json:"meant,omitempty" doc:"the most similar valid value"`
 }
 
 // ConfigStatus is the published configuration and the draft on top of it.
@@ -26,21 +26,21 @@ type ConfigStatus struct {
 	By          string           `json:"by,omitempty"`
 	Draft       DraftStatus      `json:"draft"`
 	Problems    []ConfigProblem  `json:"problems"`
-	Notices     []ConfigProblem  `json:"notices" doc:"what is passed over, such as names of a newer version"`
+	Notices     []ConfigProblem  `json:"notices" doc:"ignored content, such as keys of a newer version"`
 	Files       []ConfigFileInfo `json:"files"`
-	Unused      []ConfigPlace    `json:"unused" doc:"what else could be configured, in files that the draft does not have"`
+	Unused      []ConfigPlace    `json:"unused" doc:"supported files that the draft does not have"`
 }
 
-// ConfigPlace is a file, or a folder of files, that would have a meaning.
+// ConfigLocation is a file or folder that the configuration supports.
 type ConfigPlace struct {
-	Pattern string `json:"pattern" doc:"the file's path, with * for a name of one's own"`
+	Pattern string `json:"pattern" doc:"the file's path, where * stands for a name of your choice"`
 	Means   string `json:"means"`
 }
 
-// DraftStatus says what is edited and not published.
+// DraftStatus summarises the unpublished edits.
 type DraftStatus struct {
 	Changed int  `json:"changed"`
-	Waiting bool `json:"waiting" doc:"a publication is on its way to be agreed"`
+	Waiting bool `json:"waiting" doc:"a publication is not committed yet"`
 }
 
 // ConfigFileInfo is one file in the list.
@@ -56,24 +56,24 @@ type ConfigFile struct {
 	Path   string `json:"path"`
 	Text   string `json:"text"`
 	Commit string `json:"commit"`
-	Schema string `json:"schema,omitempty" doc:"what the file may contain, in words"`
+	Schema string `json:"schema,omitempty" doc:"a description of what the file may contain"`
 }
 
-// ConfigShape says what a file may contain.
+// ConfigFileSchema describes what a configuration file may contain.
 type ConfigShape struct {
-	Means   string `json:"means" doc:"what it is for; empty where a file of this name has no meaning"`
-	Outline string `json:"outline" doc:"every name that it may hold, with what it takes"`
-	Begin   string `json:"begin" doc:"what a new one begins with, such as the built-in life cycle of a kind; mostly empty"`
+	Means   string `json:"means" doc:"the file's purpose; empty if the path is not supported"`
+	Outline string `json:"outline" doc:"every key that it may contain, with its type"`
+	Begin   string `json:"begin" doc:"the initial text of a new file, such as a kind's built-in workflow; usually empty"`
 }
 
-// ConfigEdited answers an edit of the draft.
+// ConfigEditResult is the result of editing the draft.
 type ConfigEdited struct {
 	Commit   string          `json:"commit"`
 	Problems []ConfigProblem `json:"problems"`
-	Notices  []ConfigProblem `json:"notices" doc:"what is passed over, such as names of a newer version"`
+	Notices  []ConfigProblem `json:"notices" doc:"ignored content, such as keys of a newer version"`
 }
 
-// StarterNews is what the starter pack has by now and a configuration lacks.
+// StarterUpdates lists the starter pack's files that the configuration does not have.
 type StarterNews struct {
 	Files []string `json:"files"`
 }
@@ -92,7 +92,7 @@ type ConfigLog struct {
 	Commits []ConfigCommit `json:"commits"`
 }
 
-// ConfigDiffLine is one line of a difference.
+// ConfigDiffLine is one line of a diff.
 type ConfigDiffLine struct {
 	Op   string `json:"op" enum:" ,+,-"`
 	Old  int    `json:"old,omitempty"`
@@ -100,19 +100,19 @@ type ConfigDiffLine struct {
 	Text string `json:"text"`
 }
 
-// ConfigFileDiff is the difference of one file.
+// ConfigFileDiff is the diff of one file.
 type ConfigFileDiff struct {
 	Path   string           `json:"path"`
 	Status string           `json:"status" enum:"added,removed,changed"`
 	Lines  []ConfigDiffLine `json:"lines"`
 }
 
-// ConfigDiff is the difference of two versions.
+// ConfigDiff is the diff between two versions.
 type ConfigDiff struct {
 	Files []ConfigFileDiff `json:"files"`
 }
 
-// Publication says what became of publishing the draft.
+// Publication is the result of publishing the draft.
 type Publication struct {
 	State     string          `json:"state" enum:"published,waiting,merged,conflict,refused,nothing"`
 	Commit    string          `json:"commit"`
@@ -125,10 +125,10 @@ type Runbook struct {
 	Path  string `json:"path"`
 	Title string `json:"title"`
 	HTML  string `json:"html"`
-	Text  string `json:"-"` // in Markdown, without its head
+	Text  string `json:"-"` // Markdown without the front matter
 }
 
-// Runbooks are all published runbooks.
+// Runbooks lists all published runbooks.
 type Runbooks struct {
 	Runbooks []Runbook `json:"runbooks"`
 }
@@ -136,21 +136,21 @@ type Runbooks struct {
 func (s configRoutes) registerConfig(router huma.API) {
 	Handle(router, http.MethodGet, "/config", "config-status", "The published configuration and the draft", s.configStatus)
 	Handle(router, http.MethodGet, "/config/file", "get-config-file", "One file of the draft, or of a version", s.configFile)
-	Handle(router, http.MethodGet, "/config/shape", "config-shape", "What a file may contain, also one that is not there yet", s.configShape)
+	Handle(router, http.MethodGet, "/config/shape", "config-shape", "What a file may contain, also one that is not there yet", s.configFileSchema)
 	Handle(router, http.MethodPut, "/config/file", "put-config-file", "Change a file of the draft", s.editConfig)
-	Handle(router, http.MethodGet, "/config/starter", "starter-news", "What the starter pack has by now and the draft lacks", s.starterNews)
-	Handle(router, http.MethodPost, "/config/starter", "take-starter-news", "Put that into the draft; what is there stays as it is", s.takeStarterNews)
+	Handle(router, http.MethodGet, "/config/starter", "starter-news", "What the starter pack has by now and the draft lacks", s.listStarterUpdates)
+	Handle(router, http.MethodPost, "/config/starter", "take-starter-news", "Put that into the draft; what is there stays as it is", s.applyStarterUpdates)
 	Handle(router, http.MethodGet, "/config/log", "config-log", "Versions, newest first", s.configLog)
 	Handle(router, http.MethodGet, "/config/diff", "config-diff", "What differs between two versions; the draft when to is left out", s.configDiff)
 	Handle(router, http.MethodPost, "/config/publish", "publish-config", "Publish the draft everywhere", s.publish)
 	Handle(router, http.MethodPost, "/config/merge", "merge-config", "Bring a version that was overtaken into the draft", s.mergeConfig)
 	Handle(router, http.MethodPost, "/config/revert", "revert-config", "Take a version back, in the draft", s.revertConfig)
 	Handle(router, http.MethodPost, "/config/discard", "discard-config", "Drop the draft", s.discardConfig)
-	Handle(router, http.MethodGet, "/runbooks", "list-runbooks", "Published runbooks", s.runbooks)
+	Handle(router, http.MethodGet, "/runbooks", "list-runbooks", "Published runbooks", s.listRunbooks)
 }
 
-// configuration runs act on the configuration of a set-up site.
-func configuration[T any](s *Server, op string, act func(Configuration) (T, error)) (*Body[T], error) {
+// withConfiguration calls act with the site's configuration and responds with its result.
+func withConfiguration[T any](s *Server, op string, act func(Configuration) (T, error)) (*Body[T], error) {
 	v, err := s.Services(op)
 	if err != nil {
 		return nil, err
@@ -159,15 +159,15 @@ func configuration[T any](s *Server, op string, act func(Configuration) (T, erro
 }
 
 func (s configRoutes) configStatus(ctx context.Context, _ *None) (*Body[ConfigStatus], error) {
-	return configuration(s.Server, "api.configStatus", func(c Configuration) (ConfigStatus, error) { return c.Status(ctx) })
+	return withConfiguration(s.Server, "api.configStatus", func(c Configuration) (ConfigStatus, error) { return c.Status(ctx) })
 }
 
-func (s configRoutes) starterNews(ctx context.Context, _ *None) (*Body[StarterNews], error) {
-	return configuration(s.Server, "api.starterNews", func(c Configuration) (StarterNews, error) { return c.StarterNews(ctx) })
+func (s configRoutes) listStarterUpdates(ctx context.Context, _ *None) (*Body[StarterNews], error) {
+	return withConfiguration(s.Server, "api.starterNews", func(c Configuration) (StarterNews, error) { return c.StarterNews(ctx) })
 }
 
-func (s configRoutes) takeStarterNews(ctx context.Context, _ *None) (*Body[ConfigEdited], error) {
-	return configuration(s.Server, "api.takeStarterNews", func(c Configuration) (ConfigEdited, error) { return c.TakeStarterNews(ctx) })
+func (s configRoutes) applyStarterUpdates(ctx context.Context, _ *None) (*Body[ConfigEdited], error) {
+	return withConfiguration(s.Server, "api.takeStarterNews", func(c Configuration) (ConfigEdited, error) { return c.TakeStarterNews(ctx) })
 }
 
 type configFileInput struct {
@@ -176,27 +176,27 @@ type configFileInput struct {
 }
 
 func (s configRoutes) configFile(ctx context.Context, in *configFileInput) (*Body[ConfigFile], error) {
-	return configuration(s.Server, "api.configFile", func(c Configuration) (ConfigFile, error) { return c.File(ctx, in.Path, in.Commit) })
+	return withConfiguration(s.Server, "api.configFile", func(c Configuration) (ConfigFile, error) { return c.File(ctx, in.Path, in.Commit) })
 }
 
-type configShapeInput struct {
+type configFileSchemaInput struct {
 	Path string `query:"path" required:"true"`
 }
 
-func (s configRoutes) configShape(_ context.Context, in *configShapeInput) (*Body[ConfigShape], error) {
-	return configuration(s.Server, "api.configShape", func(c Configuration) (ConfigShape, error) { return c.Shape(in.Path), nil })
+func (s configRoutes) configFileSchema(_ context.Context, in *configFileSchemaInput) (*Body[ConfigShape], error) {
+	return withConfiguration(s.Server, "api.configShape", func(c Configuration) (ConfigShape, error) { return c.Shape(in.Path), nil })
 }
 
 type editConfigInput struct {
 	Path string `query:"path" required:"true"`
 	Body struct {
 		Text string `json:"text"`
-		Base string `json:"base" doc:"the commit that the author saw; empty where they saw no such file"`
+		Base string `json:"base" doc:"the commit that the author saw; empty for a new file"`
 	}
 }
 
 func (s configRoutes) editConfig(ctx context.Context, in *editConfigInput) (*Body[ConfigEdited], error) {
-	return configuration(s.Server, "api.editConfig", func(c Configuration) (ConfigEdited, error) {
+	return withConfiguration(s.Server, "api.editConfig", func(c Configuration) (ConfigEdited, error) {
 		return c.Edit(ctx, in.Path, in.Body.Text, in.Body.Base)
 	})
 }
@@ -206,7 +206,7 @@ type configLogInput struct {
 }
 
 func (s configRoutes) configLog(ctx context.Context, in *configLogInput) (*Body[ConfigLog], error) {
-	return configuration(s.Server, "api.configLog", func(c Configuration) (ConfigLog, error) {
+	return withConfiguration(s.Server, "api.configLog", func(c Configuration) (ConfigLog, error) {
 		commits, err := c.Log(ctx, in.Limit)
 		return ConfigLog{commits}, err
 	})
@@ -218,7 +218,7 @@ type configDiffInput struct {
 }
 
 func (s configRoutes) configDiff(ctx context.Context, in *configDiffInput) (*Body[ConfigDiff], error) {
-	return configuration(s.Server, "api.configDiff", func(c Configuration) (ConfigDiff, error) {
+	return withConfiguration(s.Server, "api.configDiff", func(c Configuration) (ConfigDiff, error) {
 		files, err := c.Diff(ctx, in.From, in.To)
 		return ConfigDiff{files}, err
 	})
@@ -231,7 +231,7 @@ type publishInput struct {
 }
 
 func (s configRoutes) publish(ctx context.Context, in *publishInput) (*Body[Publication], error) {
-	return configuration(s.Server, "api.publish", func(c Configuration) (Publication, error) { return c.Publish(ctx, in.Body.Message) })
+	return withConfiguration(s.Server, "api.publish", func(c Configuration) (Publication, error) { return c.Publish(ctx, in.Body.Message) })
 }
 
 type versionInput struct {
@@ -241,15 +241,15 @@ type versionInput struct {
 }
 
 func (s configRoutes) revertConfig(ctx context.Context, in *versionInput) (*Body[ConfigEdited], error) {
-	return configuration(s.Server, "api.revertConfig", func(c Configuration) (ConfigEdited, error) { return c.Revert(ctx, in.Body.Commit) })
+	return withConfiguration(s.Server, "api.revertConfig", func(c Configuration) (ConfigEdited, error) { return c.Revert(ctx, in.Body.Commit) })
 }
 
 func (s configRoutes) mergeConfig(ctx context.Context, in *versionInput) (*Body[Publication], error) {
-	return configuration(s.Server, "api.mergeConfig", func(c Configuration) (Publication, error) { return c.Merge(ctx, in.Body.Commit) })
+	return withConfiguration(s.Server, "api.mergeConfig", func(c Configuration) (Publication, error) { return c.Merge(ctx, in.Body.Commit) })
 }
 
 func (s configRoutes) discardConfig(ctx context.Context, _ *None) (*Body[ConfigStatus], error) {
-	return configuration(s.Server, "api.discardConfig", func(c Configuration) (ConfigStatus, error) {
+	return withConfiguration(s.Server, "api.discardConfig", func(c Configuration) (ConfigStatus, error) {
 		if err := c.Discard(ctx); err != nil {
 			return ConfigStatus{}, err
 		}
@@ -257,8 +257,8 @@ func (s configRoutes) discardConfig(ctx context.Context, _ *None) (*Body[ConfigS
 	})
 }
 
-func (s configRoutes) runbooks(ctx context.Context, _ *None) (*Body[Runbooks], error) {
-	return configuration(s.Server, "api.runbooks", func(c Configuration) (Runbooks, error) {
+func (s configRoutes) listRunbooks(ctx context.Context, _ *None) (*Body[Runbooks], error) {
+	return withConfiguration(s.Server, "api.runbooks", func(c Configuration) (Runbooks, error) {
 		runbooks, err := c.Runbooks(ctx)
 		return Runbooks{runbooks}, err
 	})

@@ -10,16 +10,16 @@ import (
 	"holdfast/backend/format/markdown"
 )
 
-// MergedConversation gives the conversations of merged tickets, each entry with the ticket that it stands on.
-func (v *Services) MergedConversation(merged []*record.State) (said []ConversationEntry) {
+// MergedConversation returns the conversation entries of merged tickets, each marked with its ticket.
+func (v *Services) MergedConversation(merged []*record.State) (entries []ConversationEntry) {
 	for _, other := range merged {
 		on := v.Ref(other.ID)
 		for _, entry := range v.Conversation(other) {
 			entry.On = on
-			said = append(said, entry)
+			entries = append(entries, entry)
 		}
 	}
-	return said
+	return entries
 }
 
 // ConversationEntry is one reply, note or event of a ticket.
@@ -32,14 +32,14 @@ type ConversationEntry struct {
 	At         time.Time   `json:"at"`
 	Pending    bool        `json:"pending"`
 	Device     string      `json:"device,omitempty"`
-	Quoted     string      `json:"quoted,omitempty" doc:"the signature and the history below a mail"`
+	Quoted     string      `json:"quoted,omitempty" doc:"the signature and quoted history below an email"`
 	QuotedHTML string      `json:"quotedHtml,omitempty" doc:"the same, rendered and sanitised"`
-	TakenBack  bool        `json:"takenBack,omitempty" doc:"its author took it back; somebody may have read it"`
-	On         *Ref        `json:"on,omitempty" doc:"the ticket that it was said on, where that was merged into this one"`
+	TakenBack  bool        `json:"takenBack,omitempty" doc:"retracted by its author; somebody may have read it"`
+	On         *Ref        `json:"on,omitempty" doc:"the merged ticket on which it was written"`
 	Files      []EntryFile `json:"files,omitempty" doc:"the attached files that belong to it"`
 }
 
-// Conversation puts replies and notes into one order of time.
+// Conversation returns a record's replies and notes in chronological order.
 func (v *Services) Conversation(state *record.State) []ConversationEntry {
 	entries, files := []ConversationEntry{}, entryfile.Of(state)
 	tentative := map[record.EditID]bool{}
@@ -48,9 +48,9 @@ func (v *Services) Conversation(state *record.State) []ConversationEntry {
 	}
 	for _, list := range []struct{ field, kind string }{{trait.FieldReplies, "reply"}, {trait.FieldNotes, "note"}} {
 		items := state.Fields[list.field].Items
-		unsaid := trait.TakenBack(items)
+		retracted := trait.TakenBack(items)
 		for _, item := range items {
-			takenBack, doesNotCount := unsaid[item.ID]
+			takenBack, doesNotCount := retracted[item.ID]
 			if doesNotCount && !takenBack {
 				continue
 			}
@@ -58,7 +58,7 @@ func (v *Services) Conversation(state *record.State) []ConversationEntry {
 			entries = append(entries, ConversationEntry{
 				Files: entryFiles(files.Files(item.ID)),
 				Item:  item.ID.String(), Kind: list.kind, Text: text, HTML: v.RenderMarkdown(text), By: v.Ref(item.Author), At: OriginTime(item.Origin),
-				Pending: tentative[item.Edit], Device: v.device(item.Edit.Device).Name, TakenBack: takenBack,
+				Pending: tentative[item.Edit], Device: v.deviceName(item.Edit.Device).Name, TakenBack: takenBack,
 				Quoted: markdown.Unescape(quoted), QuotedHTML: v.RenderMarkdown(quoted),
 			})
 		}

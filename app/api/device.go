@@ -13,14 +13,14 @@ import (
 	"holdfast/backend/engine/policy"
 )
 
-// Me is the person who works on this device.
+// Me is the current user of this device.
 type Me struct {
 	Person *Ref            `json:"person"`
 	Site   string          `json:"site"`
-	May    map[string]bool `json:"may" doc:"what the person's roles allow"`
+	May    map[string]bool `json:"may" doc:"the actions that the user's roles allow"`
 }
 
-// Settings are this device's own.
+// Settings holds this device's local preferences.
 type Settings struct {
 	Theme    string `json:"theme" enum:"system,light,dark"`
 	Density  string `json:"density" enum:"comfortable,compact"`
@@ -28,24 +28,24 @@ type Settings struct {
 	Nearby   bool   `json:"nearby" doc:"look for devices of the site on the local network"`
 }
 
-// Status is what a script wants to know of a device.
+// Status is the device status for scripts and monitoring.
 type Status struct {
 	SyncStatus
 	Records map[string]int `json:"records" doc:"records by kind"`
-	Backup  *Backup        `json:"backup,omitempty" doc:"the newest proven backup of this device"`
+	Backup  *Backup        `json:"backup,omitempty" doc:"the newest verified backup of this device"`
 	Checks  []Check        `json:"checks" nullable:"true"`
 }
 
-// Check is one finding of the doctor.
+// Check is the result of one health check.
 type Check struct {
 	Name     string `json:"name"`
 	OK       bool   `json:"ok"`
 	Sentence string `json:"sentence"`
-	Count    int    `json:"count,omitempty" doc:"what the sentence counts: days, nodes, changes"`
-	About    string `json:"about,omitempty" doc:"what it is about: a node's name, a folder"`
+	Count    int    `json:"count,omitempty" doc:"the number in the message, such as days, nodes or edits"`
+	About    string `json:"about,omitempty" doc:"the subject, such as a node's name or a folder"`
 }
 
-// Checkup are all findings.
+// DoctorReport holds the results of a full check of this device.
 type Checkup struct {
 	Checks []Check `json:"checks"`
 }
@@ -72,7 +72,7 @@ func (s deviceRoutes) me(_ context.Context, _ *None) (*Body[Me], error) {
 	return Respond(Me{Person: v.Ref(v.Actor.Person), Site: v.Actor.Site, May: may}, err)
 }
 
-// systemLanguage stands for the language that the computer speaks, which the settings' file keeps as none.
+// systemLanguage selects the operating system's language. The settings file stores it as "".
 const systemLanguage = "system"
 
 func settingsOf(p prefs.Settings) Settings {
@@ -106,8 +106,8 @@ func (s deviceRoutes) status(ctx context.Context, _ *None) (*Body[Status], error
 	if err != nil {
 		return nil, err
 	}
-	care, err := careView(ctx, v)
-	return Respond(Status{sync, v.Tables.Counts(), care.Backup, care.Checks}, err)
+	health, err := buildClusterHealth(ctx, v)
+	return Respond(Status{sync, v.Tables.Counts(), health.Backup, health.Checks}, err)
 }
 
 func (s deviceRoutes) doctor(ctx context.Context, _ *None) (*Body[Checkup], error) {
@@ -124,27 +124,27 @@ func (s deviceRoutes) doctor(ctx context.Context, _ *None) (*Body[Checkup], erro
 		return nil, err
 	}
 	findings = append(findings, lost...)
-	checkup := Checkup{Checks: []Check{checkData(v, len(findings))}}
+	checkup := Checkup{Checks: []Check{dataIntegrityCheck(v, len(findings))}}
 	for _, finding := range findings {
 		checkup.Checks = append(checkup.Checks, Check{Name: "damage", Sentence: finding.What})
 	}
 	health := v.Store.Health()
-	health.Decayed = false // the findings name that
+	health.Decayed = false // the findings already report it
 	checkup.Checks = append(checkup.Checks, deviceChecks(&health)...)
 	configuration, err := v.Config.Verify(ctx)
 	checkup.Checks = append(checkup.Checks, configuration...)
 	return Respond(checkup, err)
 }
 
-// setAside says where a damaged database lies.
-func setAside(folder string) string {
+// rebuiltMessage tells the user where the files of a corrupt database were moved. It returns "" if folder is empty.
+func rebuiltMessage(folder string) string {
 	if folder == "" {
 		return ""
 	}
 	return "A part of the stored data was damaged. It comes back from what this computer noted and from other devices; the damaged files are kept in " + folder + "."
 }
 
-func checkData(v *Services, findings int) Check {
+func dataIntegrityCheck(v *Services, findings int) Check {
 	if findings > 0 {
 		return Check{
 			Name:     "data",
@@ -155,4 +155,4 @@ func checkData(v *Services, findings int) Check {
 	return Check{Name: "data", OK: true, Sentence: "All stored data was read and is whole."}
 }
 
-func number(n uint64) string { return strconv.FormatUint(n, 10) }
+func formatUint(n uint64) string { return strconv.FormatUint(n, 10) }

@@ -17,35 +17,35 @@ type Device struct {
 	Sites    []string   `json:"sites" doc:"further sites whose data it receives"`
 	Enrolled time.Time  `json:"enrolled"`
 	LastSeen *time.Time `json:"lastSeen"`
-	Revoked  string     `json:"revoked,omitempty" doc:"why it is shut out"`
-	ShutOut  string     `json:"shutOut,omitempty" doc:"left or compromised"`
-	Wipe     bool       `json:"wipe,omitempty" doc:"its data is removed at the next contact"`
-	ClockOff int        `json:"clockOff,omitempty" doc:"by how many seconds its clock is ahead of the sync nodes; below zero: behind"`
-	Version  string     `json:"version,omitempty" doc:"of its program, as a node last met it; 0.1 tells none"`
-	Copied   bool       `json:"copied,omitempty" doc:"two copies of it wrote under one name, and nobody has said since that this is settled"`
-	// LeftBehind is on nodes that still are what they were when the cluster was begun anew without them.
-	LeftBehind string `json:"leftBehind,omitempty" doc:"the generation in which the cluster was begun anew without this node; it decides nothing any more"`
+	Revoked  string     `json:"revoked,omitempty" doc:"the reason why it was revoked"`
+	ShutOut  string     `json:"shutOut,omitempty" doc:"how it was revoked: left or compromised"`
+	Wipe     bool       `json:"wipe,omitempty" doc:"its data is erased at the next contact"`
+	ClockOff int        `json:"clockOff,omitempty" doc:"seconds by which its clock is ahead of the sync nodes; negative if it is behind"`
+	Version  string     `json:"version,omitempty" doc:"the program version that a node last saw; version 0.1 reports none"`
+	Copied   bool       `json:"copied,omitempty" doc:"two copies of the device wrote under the same identity, and this is not resolved yet"`
+	// LeftBehind is set on nodes that were not included in a recovery of the cluster and have not rejoined it.
+	LeftBehind string `json:"leftBehind,omitempty" doc:"the generation in which the cluster was recovered without this node; it no longer votes"`
 }
 
-// Devices are all enrolled devices.
+// Devices lists all enrolled devices.
 type Devices struct {
 	Devices []Device `json:"devices"`
 }
 
-// ShutOutWish says how a device is shut out of the cluster.
+// RevokeDeviceRequest says why and how a device is revoked.
 type ShutOutWish struct {
-	As   string `json:"as" enum:"left,compromised" doc:"left: its changes that are not agreed yet go to review; compromised: they are kept apart"`
+	As   string `json:"as" enum:"left,compromised" doc:"left: its tentative edits go to review; compromised: they are quarantined"`
 	Why  string `json:"why" minLength:"1" maxLength:"500"`
-	Wipe bool   `json:"wipe,omitempty" doc:"remove its data the next time it reaches a node"`
+	Wipe bool   `json:"wipe,omitempty" doc:"erase its data the next time it reaches a node"`
 }
 
 func (s syncRoutes) registerDevices(router huma.API) {
-	Handle(router, http.MethodGet, "/sync/devices", "sync-devices", "Enrolled devices", s.devices)
-	Handle(router, http.MethodPost, "/sync/devices/{id}/shut-out", "shut-out-device", "Shut a device out of the cluster", s.shutOut)
-	Handle(router, http.MethodPost, "/sync/devices/{id}/let-in", "let-device-in", "Let a device that was shut out take part again", s.letIn)
+	Handle(router, http.MethodGet, "/sync/devices", "sync-devices", "Enrolled devices", s.listDevices)
+	Handle(router, http.MethodPost, "/sync/devices/{id}/shut-out", "shut-out-device", "Shut a device out of the cluster", s.revokeDevice)
+	Handle(router, http.MethodPost, "/sync/devices/{id}/let-in", "let-device-in", "Let a device that was shut out take part again", s.reinstateDevice)
 }
 
-func (s syncRoutes) devices(ctx context.Context, _ *None) (*Body[Devices], error) {
+func (s syncRoutes) listDevices(ctx context.Context, _ *None) (*Body[Devices], error) {
 	v, err := s.Services("api.devices")
 	if err != nil {
 		return nil, err
@@ -54,12 +54,12 @@ func (s syncRoutes) devices(ctx context.Context, _ *None) (*Body[Devices], error
 	return Respond(Devices{devices}, err)
 }
 
-type shutOutInput struct {
+type revokeDeviceInput struct {
 	ID   string `path:"id"`
 	Body ShutOutWish
 }
 
-func (s syncRoutes) shutOut(ctx context.Context, in *shutOutInput) (*Body[Devices], error) {
+func (s syncRoutes) revokeDevice(ctx context.Context, in *revokeDeviceInput) (*Body[Devices], error) {
 	v, err := s.Services("api.shutOut")
 	if err != nil {
 		return nil, err
@@ -71,7 +71,7 @@ func (s syncRoutes) shutOut(ctx context.Context, in *shutOutInput) (*Body[Device
 	return Respond(Devices{devices}, err)
 }
 
-func (s syncRoutes) letIn(ctx context.Context, in *struct {
+func (s syncRoutes) reinstateDevice(ctx context.Context, in *struct {
 	ID string `path:"id"`
 }) (*Body[Devices], error) {
 	v, err := s.Services("api.letIn")

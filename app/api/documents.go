@@ -14,7 +14,7 @@ import (
 
 const MediaHTML = "text/html"
 
-// Document is paper, or a page for a browser.
+// Document is a PDF or an HTML page that is being written.
 type Document interface {
 	Title(what, title string)
 	Contents(titles []string)
@@ -26,14 +26,14 @@ type Document interface {
 	Table(table pdf.Table)
 }
 
-// addressed is the input of an operation that has a Reader.
-type addressed interface {
+// localizedInput is an operation input that embeds LocaleParams.
+type localizedInput interface {
 	Localizer(*Services) (Localizer, error)
 }
 
-// WithDocument makes an operation of what writes a file from a reading.
-func WithDocument[I addressed](
-	s *Server, writes func(context.Context, *Reading, I, Localizer) (*huma.StreamResponse, error),
+// WithDocument adapts a function that writes a file to a download handler. It supplies a ReadContext and a Localizer.
+func WithDocument[I localizedInput](
+	s *Server, write func(context.Context, *Reading, I, Localizer) (*huma.StreamResponse, error),
 ) func(context.Context, I) (*huma.StreamResponse, error) {
 	return func(ctx context.Context, in I) (*huma.StreamResponse, error) {
 		v, err := s.Services("api.laidOut")
@@ -45,7 +45,7 @@ func WithDocument[I addressed](
 			return nil, ProblemFrom(err)
 		}
 		r := v.NewReading()
-		file, err := writes(ctx, r, in, reader)
+		file, err := write(ctx, r, in, reader)
 		if err := cmp.Or(r.Shelf.Err(), err); err != nil {
 			return nil, ProblemFrom(err)
 		}
@@ -60,7 +60,7 @@ func DownloadBytes(media, name string, content []byte) *huma.StreamResponse {
 	})
 }
 
-// NewTable gives an empty one with its headings in the reader's words.
+// NewTable returns an empty table with translated headings.
 func (s Localizer) NewTable(headings ...string) pdf.Table {
 	for i := range headings {
 		headings[i] = s.Translate(headings[i])
@@ -68,7 +68,7 @@ func (s Localizer) NewTable(headings ...string) pdf.Table {
 	return pdf.Table{Headings: headings}
 }
 
-// Labelled gives a value behind its name; nothing where there is none.
+// Labelled returns "name: value" with the name translated, or "" if value is empty.
 func (s Localizer) Labelled(name, value string) string {
 	if value == "" {
 		return ""
@@ -76,9 +76,9 @@ func (s Localizer) Labelled(name, value string) string {
 	return s.Translate(name) + ": " + value
 }
 
-// JoinNonEmpty joins those of some texts that say anything.
-func JoinNonEmpty(between string, texts ...string) string {
-	return strings.Join(slices.DeleteFunc(texts, func(text string) bool { return text == "" }), between)
+// JoinNonEmpty joins the texts that are not empty with a separator.
+func JoinNonEmpty(separator string, texts ...string) string {
+	return strings.Join(slices.DeleteFunc(texts, func(text string) bool { return text == "" }), separator)
 }
 
 func JoinTitles(refs []Ref) string {
@@ -89,7 +89,7 @@ func JoinTitles(refs []Ref) string {
 	return JoinNonEmpty(", ", titles...)
 }
 
-// TitleOrEmpty gives what a record is called; "" for none.
+// TitleOrEmpty returns the record's title, or "" if ref is nil.
 func (ref *Ref) TitleOrEmpty() string {
 	if ref == nil {
 		return ""
@@ -97,17 +97,19 @@ func (ref *Ref) TitleOrEmpty() string {
 	return ref.Title
 }
 
-// Localized hands an operation its reader, whose days are the site's unless they say otherwise: colleagues get the same figures wherever they are.
-func Localized[I addressed, O any](answers func(context.Context, *Reading, I, Localizer) (O, error)) func(context.Context, *Reading, I) (O, error) {
+// Localized supplies a Localizer to a handler. The time zone defaults to the site's, so that colleagues get the same metrics wherever
+// they are.
+func Localized[I localizedInput, O any](handle func(context.Context, *Reading, I, Localizer) (O, error)) func(context.Context, *Reading, I) (O, error) {
 	return func(ctx context.Context, r *Reading, in I) (out O, err error) {
 		reader, err := in.Localizer(r.Services)
 		if err != nil {
 			return out, err
 		}
-		return answers(ctx, r, in, reader)
+		return handle(ctx, r, in, reader)
 	}
 }
 
+// LocalizedByID is the input of an operation that takes a record id and locale parameters.
 type LocalizedByID struct {
 	ByID
 	Reader

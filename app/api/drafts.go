@@ -12,35 +12,35 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// Draft is what a person has typed and not yet saved.
+// Draft is text that the user has typed but not saved.
 type Draft struct {
-	Key   string    `json:"key" minLength:"1" doc:"what it is for: a record and its field, or a form"`
-	At    time.Time `json:"at" doc:"when it was changed last"`
-	Value any       `json:"value" doc:"as the interface wrote it; null, when it is handed in, forgets the draft"`
+	Key   string    `json:"key" minLength:"1" doc:"identifies a record's field or a form"`
+	At    time.Time `json:"at" doc:"when it was last changed"`
+	Value any       `json:"value" doc:"any JSON value; sending null deletes the draft"`
 }
 
-// Drafts are all of this device.
+// Drafts lists all drafts on this device.
 type Drafts struct {
 	Drafts []Draft `json:"drafts"`
 }
 
-// Opened are the records that were opened last on this device.
+// RecentRecords lists the records most recently opened on this device.
 type Opened struct {
 	Records []Ref `json:"records"`
 }
 
 func (s deviceRoutes) registerDrafts(router huma.API) {
-	Handle(router, http.MethodGet, "/drafts", "drafts", "What was typed on this device and is not saved yet", s.drafts)
-	Handle(router, http.MethodPut, "/drafts", "keep-draft", "Keep what is being typed, or forget it", s.keepDraft)
-	Handle(router, http.MethodGet, "/opened", "opened", "The records opened last on this device", s.opened)
-	Handle(router, http.MethodPost, "/opened", "note-opened", "Remember that a record was opened", s.noteOpened)
+	Handle(router, http.MethodGet, "/drafts", "drafts", "What was typed on this device and is not saved yet", s.listDrafts)
+	Handle(router, http.MethodPut, "/drafts", "keep-draft", "Keep what is being typed, or forget it", s.saveDraft)
+	Handle(router, http.MethodGet, "/opened", "opened", "The records opened last on this device", s.listRecentRecords)
+	Handle(router, http.MethodPost, "/opened", "note-opened", "Remember that a record was opened", s.addRecentRecord)
 }
 
-func (s deviceRoutes) drafts(context.Context, *None) (*Body[Drafts], error) {
-	kept, err := s.program.Drafts().All()
-	all := Drafts{Drafts: make([]Draft, 0, len(kept))}
-	for _, one := range kept {
-		all.Drafts = append(all.Drafts, Draft{Key: one.Key, At: one.At, Value: one.Value})
+func (s deviceRoutes) listDrafts(context.Context, *None) (*Body[Drafts], error) {
+	stored, err := s.program.Drafts().All()
+	all := Drafts{Drafts: make([]Draft, 0, len(stored))}
+	for _, draft := range stored {
+		all.Drafts = append(all.Drafts, Draft{Key: draft.Key, At: draft.At, Value: draft.Value})
 	}
 	return Respond(all, err)
 }
@@ -48,25 +48,25 @@ func (s deviceRoutes) drafts(context.Context, *None) (*Body[Drafts], error) {
 type draftInput struct {
 	Body struct {
 		Draft
-		Page string `json:"page" doc:"the page that it is typed in, by any name of its own"`
-		Turn int64  `json:"turn" doc:"counts the changes made on that page: a request that arrives after a later one counts for nothing"`
+		Page string `json:"page" doc:"an identifier of the browser page, chosen by the client"`
+		Turn int64  `json:"turn" doc:"a sequence number per page; a request that arrives after a later one is ignored"`
 	}
 }
 
-func (s deviceRoutes) keepDraft(_ context.Context, in *draftInput) (*Body[nothing], error) {
-	kept, turn := s.program.Drafts(), drafts.Turn{Page: in.Body.Page, Number: in.Body.Turn}
+func (s deviceRoutes) saveDraft(_ context.Context, in *draftInput) (*Body[nothing], error) {
+	stored, turn := s.program.Drafts(), drafts.Turn{Page: in.Body.Page, Number: in.Body.Turn}
 	if in.Body.Value == nil {
-		return Respond(nothing{}, kept.Drop(in.Body.Key, turn))
+		return Respond(nothing{}, stored.Drop(in.Body.Key, turn))
 	}
 	raw, err := json.Marshal(in.Body.Value)
 	if err != nil {
 		return nil, fault.Wrap(err, fault.Invalid, "api.keepDraft", "This draft cannot be written down.")
 	}
-	return Respond(nothing{}, kept.Keep(drafts.Draft{Key: in.Body.Key, At: in.Body.At.UTC(), Value: raw}, turn))
+	return Respond(nothing{}, stored.Keep(drafts.Draft{Key: in.Body.Key, At: in.Body.At.UTC(), Value: raw}, turn))
 }
 
-// opened gives the records as they are called now. One that is gone is left out.
-func (s deviceRoutes) opened(context.Context, *None) (*Body[Opened], error) {
+// listRecentRecords returns the recently opened records with their current titles. It omits records that no longer exist.
+func (s deviceRoutes) listRecentRecords(context.Context, *None) (*Body[Opened], error) {
 	found := Opened{Records: []Ref{}}
 	v := s.program.Services()
 	if v == nil {
@@ -89,7 +89,7 @@ type openedInput struct {
 	}
 }
 
-func (s deviceRoutes) noteOpened(_ context.Context, in *openedInput) (*Body[nothing], error) {
+func (s deviceRoutes) addRecentRecord(_ context.Context, in *openedInput) (*Body[nothing], error) {
 	v, err := s.Services("api.noteOpened")
 	if err != nil {
 		return nil, err
@@ -101,5 +101,5 @@ func (s deviceRoutes) noteOpened(_ context.Context, in *openedInput) (*Body[noth
 	return Respond(nothing{}, s.program.Drafts().NoteOpened(id.String(), v.Now()))
 }
 
-// nothing is the answer that something is kept, and nothing else.
+// emptyResponse is the body of a response that only signals success.
 type nothing struct{}

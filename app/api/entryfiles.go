@@ -19,7 +19,7 @@ func entryFiles(files []attachment.File) (views []EntryFile) {
 	return views
 }
 
-// ParseFileList preserves the difference between no list and an empty one.
+// ParseFileList parses attachment ids. It preserves the difference between a nil list and an empty one.
 func ParseFileList(items []string) (ids []record.ID, err error) {
 	if items == nil {
 		return nil, nil

@@ -6,20 +6,20 @@ import (
 	"time"
 )
 
-// keepAlive is how often an idle event stream says that it is alive, so that a proxy or a browser does not give it up.
-const keepAlive = 20 * time.Second
+// keepAliveInterval is how often an idle event stream sends a comment, so that proxies and browsers keep it open.
+const keepAliveInterval = 20 * time.Second
 
-// events streams change events as the HTML standard's server-sent events.
-func (s *Server) events(w http.ResponseWriter, r *http.Request) {
+// streamEvents sends change events as server-sent events.
+func (s *Server) streamEvents(w http.ResponseWriter, r *http.Request) {
 	stream := http.NewResponseController(w)
-	changes := s.program.Changes(r.Context()) // before the browser learns that the stream is open, and fetches what there is
+	changes := s.program.Changes(r.Context()) // Subscribe before the browser sees the stream open and fetches the current data.
 	w.Header().Set("Content-Type", "text/event-stream")
 	w.Header().Set("Cache-Control", "no-store")
 	w.WriteHeader(http.StatusOK)
 	if stream.Flush() != nil {
 		return
 	}
-	alive := time.NewTicker(keepAlive)
+	alive := time.NewTicker(keepAliveInterval)
 	defer alive.Stop()
 	for {
 		line := []byte(": alive\n\n")

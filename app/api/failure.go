@@ -12,16 +12,16 @@ import (
 	"holdfast/backend/engine/workflow"
 )
 
-// CodeNotSetUp: the operation needs a site, and this device has none yet.
+// CodeNotSetUp means that the operation needs a site and this device has none yet.
 const CodeNotSetUp fault.Code = "not_set_up"
 
-// CodeChangedSince: somebody changed what was to be taken back.
+// CodeChangedSince means that an edit cannot be undone because the record was edited again.
 const CodeChangedSince fault.Code = "changed_since"
 
-// CodeNeverMade: the record's creation was refused; it waits for review.
+// CodeNeverCreated means that the edit that creates the record was parked for review.
 const CodeNeverMade fault.Code = "never_made"
 
-// Failure is an error as RFC 9457 describes it, with Holdfast's code.
+// Failure is an RFC 9457 problem document with Holdfast's error code.
 type Failure struct {
 	Type   string          `json:"type"`
 	Title  string          `json:"title"`
@@ -38,17 +38,18 @@ type FailureDetail struct {
 	Message  string `json:"message"`
 }
 
-// Error gives the detail.
+// Error returns the detail.
 func (p *Failure) Error() string { return p.Detail }
 
-// GetStatus gives the HTTP status.
+// GetStatus returns the HTTP status.
 func (p *Failure) GetStatus() int { return p.Status }
 
-// ContentType makes the answer application/problem+json.
+// ContentType sets the response's media type to application/problem+json.
 func (p *Failure) ContentType(string) string { return "application/problem+json" }
 
-// statuses maps the codes of faults. All others say that a rule stands against what was asked, as things are now: 409.
-var statuses = map[fault.Code]int{
+// httpStatusByCode maps fault codes to HTTP statuses. Any other code means that a rule forbids the request in the current state, and
+// maps to 409.
+var httpStatusByCode = map[fault.Code]int{
 	fault.Invalid: http.StatusUnprocessableEntity, fault.NotFound: http.StatusNotFound, CodeNeverMade: http.StatusNotFound, fault.Conflict: http.StatusConflict,
 	fault.Forbidden: http.StatusForbidden, fault.Unavailable: http.StatusServiceUnavailable, fault.DiskFull: http.StatusInsufficientStorage,
 	fault.ReadOnly: http.StatusInsufficientStorage, fault.InUse: http.StatusConflict, fault.PortInUse: http.StatusConflict,
@@ -63,9 +64,10 @@ var statuses = map[fault.Code]int{
 	fault.Internal:   http.StatusInternalServerError, fault.Corrupt: http.StatusInternalServerError,
 }
 
+// ProblemFrom converts an error to a Failure with the matching HTTP status.
 func ProblemFrom(err error) error {
 	code := fault.CodeOf(err)
-	status, ok := statuses[code]
+	status, ok := httpStatusByCode[code]
 	if !ok {
 		status = http.StatusConflict
 	}
@@ -79,8 +81,8 @@ func ProblemFrom(err error) error {
 	return problem
 }
 
-// asProblem gives errors that huma itself raises (a body that is no JSON, a missing parameter) the same shape as ours.
-func asProblem(_ huma.Context, _ string, value any) (any, error) {
+// convertHumaError converts huma's own errors, such as invalid JSON or a missing parameter, to a Failure.
+func convertHumaError(_ huma.Context, _ string, value any) (any, error) {
 	model, ok := value.(*huma.ErrorModel)
 	if !ok {
 		return value, nil

@@ -1,7 +1,7 @@
 package api
 
-// inGerman has what documents say themselves, and what the fields that stand on them are called.
-var inGerman = map[string]string{
+// germanMessages maps the English texts and field labels of documents to German.
+var germanMessages = map[string]string{
 	"“%s” does not take place.":                                   "„%s“ findet nicht statt.",
 	"Work on “%s” has begun. It is to end by %s.":                 "Die Arbeit an „%s“ hat begonnen. Sie soll bis %s dauern.",
 	"“%s” is planned from %s to %s.":                              "„%s“ ist von %s bis %s geplant.",

@@ -8,40 +8,40 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// valueOf reads a JSON value as a field's type takes it.
-func (v *Services) valueOf(definition record.Definition, given any) (record.Value, error) {
+// parseValue converts a JSON value to the field's type. It fails with fault.Invalid if the value does not fit.
+func (v *Services) parseValue(definition record.Definition, input any) (record.Value, error) {
 	refuse := func() (record.Value, error) {
 		return nil, fault.Newf(fault.Invalid, "api.valueOf", "%s does not take this value.", definition.Label)
 	}
-	if given == nil {
+	if input == nil {
 		return nil, nil
 	}
 	switch definition.Type {
 	case record.TypeInteger, record.TypeMoney:
-		number, ok := given.(float64)
+		number, ok := input.(float64)
 		if !ok || number != float64(int64(number)) {
 			return refuse()
 		}
 		return record.Integer(int64(number)), nil
 	case record.TypeFlag:
-		flag, ok := given.(bool)
+		flag, ok := input.(bool)
 		if !ok {
 			return refuse()
 		}
 		return record.Flag(flag), nil
 	case record.TypeEntry:
-		return entryOf(definition, given)
+		return parseEntry(definition, input)
 	case record.TypeLink:
-		return linkOf(definition, given)
+		return parseLink(definition, input)
 	}
-	text, ok := given.(string)
+	text, ok := input.(string)
 	if !ok {
 		return refuse()
 	}
-	return v.textValue(definition, text)
+	return v.parseTextValue(definition, text)
 }
 
-func (v *Services) textValue(definition record.Definition, text string) (record.Value, error) {
+func (v *Services) parseTextValue(definition record.Definition, text string) (record.Value, error) {
 	if text == "" {
 		return nil, nil
 	}
@@ -50,13 +50,13 @@ func (v *Services) textValue(definition record.Definition, text string) (record.
 		id, err := ParseID(text)
 		return record.Ref(id), err
 	case record.TypeInstant:
-		return v.instantValue(definition, text)
+		return v.parseInstant(definition, text)
 	}
 	return record.Text(text), nil
 }
 
-func entryOf(definition record.Definition, given any) (record.Value, error) {
-	parts, ok := given.(map[string]any)
+func parseEntry(definition record.Definition, input any) (record.Value, error) {
+	parts, ok := input.(map[string]any)
 	if !ok {
 		return nil, fault.Newf(fault.Invalid, "api.valueOf", "%s takes an entry with a text.", definition.Label)
 	}
@@ -73,7 +73,7 @@ func entryOf(definition record.Definition, given any) (record.Value, error) {
 			if name == entryfile.ItemFiles {
 				texts := make([]string, len(part))
 				for i, one := range part {
-					texts[i], _ = one.(string) // anything else is refused as no id
+					texts[i], _ = one.(string) // any other type becomes "" and is rejected as an invalid id
 				}
 				files, err := ParseFileList(texts)
 				if err != nil {
@@ -94,7 +94,7 @@ func ParseID(text string) (record.ID, error) {
 	return id, nil
 }
 
-func parseEdits(texts []string) ([]record.EditID, error) {
+func parseEditIDs(texts []string) ([]record.EditID, error) {
 	ids := make([]record.EditID, 0, len(texts))
 	for _, text := range texts {
 		id, err := record.ParseEditID(text)

@@ -10,44 +10,44 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// KindDetail is a kind of record with the way through its states, and what can be asked of its lists.
+// KindDetail describes a kind of record with its workflow and the filters and sort orders of its lists.
 type KindDetail struct {
 	KindView
-	States  []StateDetail `json:"states" doc:"empty for a kind without a life cycle"`
-	Asked   []string      `json:"asked" doc:"fields that a new record needs"`
-	Filters []string      `json:"filters" doc:"what its lists can be filtered by"`
-	Sorts   []string      `json:"sorts" doc:"what its lists can be sorted by"`
-	Dates   []string      `json:"dates" nullable:"true" doc:"what its lists can be cut into spans of time by"`
-	Figures []string      `json:"figures" doc:"numbers and amounts that its lists can be cut into spans by"`
-	Count   int           `json:"count" doc:"how many records of it are here"`
-	May     KindRights    `json:"may"`
-	Traits  []string      `json:"traits" doc:"the groups of fields and rules that the kind is composed of, such as staged and discussed"`
-	// Templates fill the form of a new one in advance.
+	States        []StateDetail `json:"states" doc:"empty for a kind without a workflow"`
+	Asked         []string      `json:"asked" doc:"fields that a new record needs"`
+	Filters       []string      `json:"filters" doc:"the fields by which lists can be filtered"`
+	Sorts         []string      `json:"sorts" doc:"the fields by which lists can be sorted"`
+	Dates         []string      `json:"dates" nullable:"true" doc:"the date fields that accept range filters"`
+	NumericFields []string      `json:"figures" doc:"the number and money fields that accept range filters"`
+	Count         int           `json:"count" doc:"the number of records on this device"`
+	May           KindRights    `json:"may"`
+	Traits        []string      `json:"traits" doc:"the groups of fields and rules that the kind is composed of, such as staged and discussed"`
+	// Templates prefill the form for a new record.
 	Templates []FormTemplate `json:"templates"`
 }
 
-// KindRights say what whoever works here may do with the records of a kind. A single one may ask for more.
+// KindPermissions says what the current user may do with records of a kind. Individual records may be more restricted.
 type KindRights struct {
 	Create bool `json:"create"`
 	Edit   bool `json:"edit"`
-	Import bool `json:"import" doc:"tables can be brought in as records of it"`
+	Import bool `json:"import" doc:"tables can be imported as records of this kind"`
 }
 
-// StateDetail is a state of a life cycle with the steps that lead out of it.
+// StateDetail is a workflow state with its outgoing transitions.
 type StateDetail struct {
 	StatusView
 	Initial bool        `json:"initial"`
 	Steps   []StateStep `json:"steps"`
 }
 
-// StateStep leads to another state.
+// StateTransition is a transition to another state.
 type StateStep struct {
 	To       string   `json:"to"`
 	Label    string   `json:"label"`
-	Required []string `json:"required" doc:"fields that a record needs for it"`
+	Required []string `json:"required" doc:"the fields that the transition requires"`
 }
 
-// KindList are all kinds of records.
+// KindList lists all kinds of records.
 type KindList struct {
 	Kinds []KindDetail `json:"kinds"`
 }
@@ -72,40 +72,40 @@ func (s *Server) listKinds(_ context.Context, _ *None) (*Body[KindList], error) 
 			})
 		}
 		list.Kinds = append(list.Kinds, KindDetail{
-			KindView:  view,
-			States:    statesOf(v, kind.Name),
-			Asked:     requiredFields(v, kind),
-			Filters:   table.Facets(),
-			Sorts:     promisedOnly(kind, table.Orders()),
-			Dates:     promisedOnly(kind, table.Dates()),
-			Figures:   append([]string{}, table.Figures()...),
-			Count:     counts[kind.Name],
-			May:       KindRights{Create: may.Create, Edit: may.Edit, Import: may.Create && v.Extensions.importable(kind)},
-			Traits:    traitsOf(kind),
-			Templates: v.Templates(kind.Name),
+			KindView:      view,
+			States:        workflowStates(v, kind.Name),
+			Asked:         requiredFields(v, kind),
+			Filters:       table.Facets(),
+			Sorts:         withoutInapplicableDue(kind, table.Orders()),
+			Dates:         withoutInapplicableDue(kind, table.Dates()),
+			NumericFields: append([]string{}, table.Figures()...),
+			Count:         counts[kind.Name],
+			May:           KindRights{Create: may.Create, Edit: may.Edit, Import: may.Create && v.Extensions.isImportable(kind)},
+			Traits:        traitsOf(kind),
+			Templates:     v.Templates(kind.Name),
 		})
 	}
 	return Respond(list, nil)
 }
 
-// requiredFields names the fields that a new record of a kind needs: those of its definition, then those of its life cycle.
+// requiredFields returns the fields that a new record needs: first those of the kind's definition, then those of its workflow.
 func requiredFields(v *Services, kind *record.Kind) []string {
-	asked := []string{}
+	required := []string{}
 	for _, field := range kind.Fields {
 		if field.Required && len(field.ShownWhen) == 0 {
-			asked = append(asked, field.Name)
+			required = append(required, field.Name)
 		}
 	}
 	for _, name := range v.Desk.Asked(kind.Name) {
-		if !slices.Contains(asked, name) {
-			asked = append(asked, name)
+		if !slices.Contains(required, name) {
+			required = append(required, name)
 		}
 	}
-	return asked
+	return required
 }
 
-// promisedOnly leaves out when a promise runs out, of records that no service level promises anything of.
-func promisedOnly(kind *record.Kind, names []string) []string {
+// withoutInapplicableDue removes the SLA due date from names if the kind has no SLA targets.
+func withoutInapplicableDue(kind *record.Kind, names []string) []string {
 	if kind.Has(trait.Promised) {
 		return names
 	}
@@ -120,8 +120,8 @@ func traitsOf(kind *record.Kind) []string {
 	return traits
 }
 
-// statesOf gives the states of a kind in the order of its definition.
-func statesOf(v *Services, kind string) []StateDetail {
+// workflowStates returns a kind's states in the order of their definition.
+func workflowStates(v *Services, kind string) []StateDetail {
 	states := []StateDetail{}
 	machine, ok := v.Desk.Machine(kind)
 	if !ok {
@@ -140,13 +140,13 @@ func statesOf(v *Services, kind string) []StateDetail {
 	return states
 }
 
-// sitesMax is how many sites are named at once.
-const sitesMax = 200
+// maxSites limits the number of sites listed.
+const maxSites = 200
 
-// namedSites gives the organisation's sites by name.
-func namedSites(v *Services) ([]SiteName, error) {
+// listSiteNames returns the organisation's sites, sorted by name.
+func listSiteNames(v *Services) ([]SiteName, error) {
 	names := []SiteName{}
-	page, err := v.Tables.For("site").List(query.Request{Order: query.OrderTitle, Limit: sitesMax})
+	page, err := v.Tables.For("site").List(query.Request{Order: query.OrderTitle, Limit: maxSites})
 	if err != nil {
 		return nil, err
 	}
@@ -162,7 +162,7 @@ func namedSites(v *Services) ([]SiteName, error) {
 type KindView struct {
 	Name   string      `json:"name"`
 	Label  string      `json:"label"`
-	Many   string      `json:"many" doc:"what people call several"`
+	Plural string      `json:"many" doc:"the plural label"`
 	Prefix string      `json:"prefix,omitempty"`
 	Shared bool        `json:"shared"`
 	Title  string      `json:"title"`
@@ -171,22 +171,21 @@ type KindView struct {
 
 // FieldMeta describes a field to clients.
 type FieldMeta struct {
-	Name     string   `json:"name"`
-	Label    string   `json:"label"`
-	Type     string   `json:"type" enum:"text,markdown,choice,ref,instant,integer,flag,money,entry,link"`
-	Rule     string   `json:"rule" enum:"register,text,set,list,counter,state,number,unique"`
-	Target   string   `json:"target,omitempty"`
-	Required bool     `json:"required"`
-	ReadOnly bool     `json:"readOnly"`
-	Choices  []Choice `json:"choices,omitempty"`
-	Day      bool     `json:"day,omitempty" doc:"of an instant: it is a date without a time, the same in every zone"`
-	Own      bool     `json:"own,omitempty" doc:"the organisation added it, in fields/*.yaml"`
-	Aside    bool     `json:"aside,omitempty" doc:"lists can be filtered by it, but it is not among what a record is known by first"`
-	// ShownWhen: one of these must hold.
-	ShownWhen []ShownWhen `json:"shownWhen,omitempty" doc:"it is asked for only when one of these holds"`
+	Name      string      `json:"name"`
+	Label     string      `json:"label"`
+	Type      string      `json:"type" enum:"text,markdown,choice,ref,instant,integer,flag,money,entry,link"`
+	Rule      string      `json:"rule" enum:"register,text,set,list,counter,state,number,unique"`
+	Target    string      `json:"target,omitempty"`
+	Required  bool        `json:"required"`
+	ReadOnly  bool        `json:"readOnly"`
+	Choices   []Choice    `json:"choices,omitempty"`
+	Day       bool        `json:"day,omitempty" doc:"for an instant: it is a date without a time, the same in every zone"`
+	Custom    bool        `json:"own,omitempty" doc:"a custom field, defined in fields/*.yaml"`
+	Secondary bool        `json:"aside,omitempty" doc:"a secondary field, which is not among the kind's main filters"`
+	ShownWhen []ShownWhen `json:"shownWhen,omitempty" doc:"the field is shown only if one of these conditions is true"`
 }
 
-// ShownWhen says that a field has one of some values.
+// ShownWhen is a condition that is true if a field has one of the given values.
 type ShownWhen struct {
 	Field  string   `json:"field"`
 	Values []string `json:"values" nullable:"true"`
@@ -207,11 +206,11 @@ func (s *Server) meta(_ context.Context, _ *None) (*Body[Meta], error) {
 	for i := range v.Kinds {
 		meta.Kinds = append(meta.Kinds, kindView(v, &v.Kinds[i]))
 	}
-	meta.Sites, err = namedSites(v)
+	meta.Sites, err = listSiteNames(v)
 	return Respond(meta, err)
 }
 
-func shownWhen(field record.Definition) []ShownWhen {
+func visibilityConditions(field record.Definition) []ShownWhen {
 	var conditions []ShownWhen
 	for _, condition := range field.ShownWhen {
 		conditions = append(conditions, ShownWhen{Field: condition.Field, Values: condition.Values})
@@ -222,14 +221,14 @@ func shownWhen(field record.Definition) []ShownWhen {
 // kindView describes a kind with its fields.
 func kindView(v *Services, kind *record.Kind) KindView {
 	view := KindView{
-		Name: kind.Name, Label: kind.Label, Many: kind.Several(), Prefix: kind.Prefix, Shared: kind.Shared, Title: kind.Title,
+		Name: kind.Name, Label: kind.Label, Plural: kind.Several(), Prefix: kind.Prefix, Shared: kind.Shared, Title: kind.Title,
 		Fields: make([]FieldMeta, 0, len(kind.Fields)),
 	}
 	for _, field := range kind.Fields {
 		view.Fields = append(view.Fields, FieldMeta{
 			Name: field.Name, Label: field.Label, Type: string(field.Type), Rule: string(field.Rule), Target: field.Target,
-			Required: field.Required, ReadOnly: v.derived(kind.Name, field), Choices: v.Choices(kind.Name, field.Name),
-			Aside: !field.Facet && !field.Filter, Day: field.Day, Own: strings.HasPrefix(field.Name, record.OwnPrefix), ShownWhen: shownWhen(field),
+			Required: field.Required, ReadOnly: v.isReadOnly(kind.Name, field), Choices: v.Choices(kind.Name, field.Name),
+			Secondary: !field.Facet && !field.Filter, Day: field.Day, Custom: strings.HasPrefix(field.Name, record.OwnPrefix), ShownWhen: visibilityConditions(field),
 		})
 	}
 	return view

@@ -14,14 +14,14 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// LinkView is another record and what it is to the one that was asked about.
+// LinkView is a linked record with the type of the link.
 type LinkView struct {
-	As     string     `json:"as" doc:"the key of a meaning, seen from the record that was asked about"`
+	As     string     `json:"as" doc:"the link type, from the point of view of the requested record"`
 	Label  string     `json:"label" doc:"completes “this record …”"`
 	Record LinkedView `json:"record"`
 }
 
-// LinkedView is the other record, with how it stands.
+// RecordSummary identifies a record and shows its status.
 type LinkedView struct {
 	ID          string `json:"id"`
 	Kind        string `json:"kind"`
@@ -31,27 +31,26 @@ type LinkedView struct {
 	Status      string `json:"status,omitempty"`
 	StatusLabel string `json:"statusLabel,omitempty"`
 	StatusPhase string `json:"statusPhase,omitempty"`
-	Icon        string `json:"icon,omitempty" doc:"of an asset: the name of its class's picture, such as laptop"`
+	Icon        string `json:"icon,omitempty" doc:"for an asset: the icon of its class, such as laptop"`
 }
 
-// LinkMeaning is something that another record can be to one.
+// LinkType is a relationship that two records can have.
 type LinkMeaning struct {
-	As    string `json:"as"`
-	Label string `json:"label"`
-	// UsualWith are the kinds of which a record is mostly linked so.
-	UsualWith []string `json:"usualWith,omitempty" doc:"kinds whose records are mostly linked with this one so"`
+	As        string   `json:"as"`
+	Label     string   `json:"label"`
+	UsualWith []string `json:"usualWith,omitempty" doc:"the kinds for which this link type is typical"`
 }
 
-// LinkList are the links of a record, seen from it, whichever side said them.
+// LinkList holds a record's links from its own point of view, whichever record stores them.
 type LinkList struct {
 	Links    []LinkView    `json:"links"`
-	Meanings []LinkMeaning `json:"meanings" doc:"what can be chosen for a new one"`
+	Meanings []LinkMeaning `json:"meanings" doc:"the link types available for a new link"`
 }
 
 type linkInput struct {
 	ByID
 	Body struct {
-		As string `json:"as" doc:"the key of a meaning"`
+		As string `json:"as" doc:"the link type"`
 		To string `json:"to" format:"uuid" doc:"the other record"`
 	}
 }
@@ -102,7 +101,7 @@ func (s *Server) removeLink(ctx context.Context, in *linkInput) (*Body[LinkList]
 
 func linkList(v *Services, state *record.State) (LinkList, error) {
 	list := LinkList{Links: []LinkView{}, Meanings: []LinkMeaning{}}
-	usual := usualLinks(v, state.Kind)
+	usual := typicalLinkTargets(v, state.Kind)
 	for _, meaning := range v.Desk.Meanings(state) {
 		list.Meanings = append(list.Meanings, LinkMeaning{As: meaning.Key, Label: meaning.Label, UsualWith: usual[meaning.Key]})
 	}
@@ -117,8 +116,8 @@ func linkList(v *Services, state *record.State) (LinkList, error) {
 	return list, nil
 }
 
-// usualLinks gives the kinds with whose records one of a kind is mostly linked, by what it is to them.
-func usualLinks(v *Services, name string) map[string][]string {
+// typicalLinkTargets returns, by link type, the kinds to which records of the named kind are typically linked.
+func typicalLinkTargets(v *Services, name string) map[string][]string {
 	kinds := v.Desk.Kinds()
 	usual := map[string][]string{}
 	kind, known := kinds.Kind(name)
@@ -133,7 +132,7 @@ func usualLinks(v *Services, name string) map[string][]string {
 	return usual
 }
 
-// LinkedView gives a record as its row in the lists says; one that is not here has its id alone.
+// RecordSummary returns a record's summary from its list row. For a record that is not on this device, only the id is set.
 func (v *Services) LinkedView(id record.ID) LinkedView {
 	view := LinkedView{ID: id.String()}
 	row, ok := v.LookupRow(id)
@@ -156,25 +155,25 @@ func (v *Services) LinkedView(id record.ID) LinkedView {
 		view.StatusLabel = v.Label(row.Kind, "status", view.Status)
 	}
 	if field := v.presenter(row.Kind).IconField; field != "" && first(field) != "" {
-		view.Icon = v.icon(row.Kind, field, first(field))
+		view.Icon = v.choiceIcon(row.Kind, field, first(field))
 	}
 	return view
 }
 
-// linkWords says what a link is, as a history tells it.
-func (v *Services) linkWords(value record.Value) string {
-	held, ok := record.LinkIn(value)
+// describeLink returns the display text of a link for the history.
+func (v *Services) describeLink(value record.Value) string {
+	stored, ok := record.LinkIn(value)
 	if !ok {
 		return ""
 	}
-	meaning, _ := link.Of(held.As)
-	other := v.Ref(held.To)
+	meaning, _ := link.Of(stored.As)
+	other := v.Ref(stored.To)
 	return meaning.Label + " " + cmp.Or(other.Number, other.Title, other.ID)
 }
 
-// linkOf reads a link as a change names it: {"as": "caused_by", "to": id}.
-func linkOf(definition record.Definition, given any) (record.Value, error) {
-	parts, _ := given.(map[string]any)
+// parseLink parses the JSON form of a link: {"as": "caused_by", "to": id}.
+func parseLink(definition record.Definition, input any) (record.Value, error) {
+	parts, _ := input.(map[string]any)
 	as, _ := parts["as"].(string)
 	to, _ := parts["to"].(string)
 	id, err := ParseID(to)

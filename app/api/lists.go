@@ -20,7 +20,7 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// ListInput are the parameters of every list. Filters repeat their parameter for several keys.
+// ListInput holds the query parameters of every list. Repeat a filter parameter to match several values.
 type ListInput struct {
 	View     string   `query:"view" doc:"tickets: open, all, mine, team, overdue, unassigned, pending, conflicts"`
 	Kind     []string `query:"kind,explode"`
@@ -36,19 +36,19 @@ type ListInput struct {
 	Tag      []string `query:"tag,explode"`
 	Service  []string `query:"service,explode"`
 	Role     []string `query:"role,explode"`
-	Active   []string `query:"active,explode" doc:"people: yes, no, or - where nobody said"`
+	Active   []string `query:"active,explode" doc:"for people: yes, no, or - if it is not set"`
 	Mark     []string `query:"mark,explode"`
 	Phase    []string `query:"phase,explode"`
-	Q        string   `query:"q" doc:"only what a search for this finds"`
-	Import   string   `query:"import" doc:"the id of an import: only what it brought, or found here already, as long as the program runs"`
+	Q        string   `query:"q" doc:"only records that match this search"`
+	Import   string   `query:"import" doc:"the id of an import: only the records that it created or matched; valid until the program restarts"`
 	Sort     string   `query:"sort" doc:"a field, with - before it for descending" default:"-changedAt"`
 	Cursor   string   `query:"cursor"`
 	Offset   int      `query:"offset" minimum:"0"`
-	Around   string   `query:"around" doc:"a record's id: the page that has it in its middle, if the list has it"`
+	Around   string   `query:"around" doc:"a record's id: return the page centred on it, if it is in the list"`
 	Limit    int      `query:"limit" default:"50" minimum:"1" maximum:"200"`
 }
 
-// filters gives the filters by the names of the table's facets.
+// filters returns the non-empty filters, keyed by facet name.
 func (in *ListInput) filters() map[string][]string {
 	all := map[string][]string{
 		"kind": in.Kind, "status": in.Status, "stage": in.Stage, "priority": in.Priority, "team": in.Team, "assignee": in.Assignee,
@@ -70,7 +70,7 @@ func (s *Server) registerLists(router huma.API) {
 	for _, single := range []struct{ path, id string }{{"people", "get-person"}, {"teams", "get-team"}, {"sites", "get-site"}} {
 		Handle(router, http.MethodGet, "/"+single.path+"/{id}", single.id, "One record with all its fields", s.getRecord)
 	}
-	Handle(router, http.MethodPost, "/markdown/preview", "preview-markdown", "Render Markdown as it will be shown", s.preview)
+	Handle(router, http.MethodPost, "/markdown/preview", "preview-markdown", "Render Markdown as it will be shown", s.previewMarkdown)
 }
 
 // HandleList registers GET /path as the list of a kind. label is the plural that begins the operation's summary.
@@ -79,7 +79,7 @@ func (s *Server) HandleList(router huma.API, path, label, kind string) {
 		func(ctx context.Context, in *ListInput) (*Body[Page], error) { return s.ListPage(ctx, in, kind) })
 }
 
-// ListPage answers with a page of the table that holds kind. A search within the list also covers the other kinds in that table.
+// ListPage responds with a page of the table that holds kind. A search within the list also covers the other kinds in that table.
 func (s *Server) ListPage(ctx context.Context, in *ListInput, kind string, others ...string) (*Body[Page], error) {
 	v, err := s.Services("api.list")
 	if err != nil {
@@ -94,7 +94,7 @@ func (s *Server) ListPage(ctx context.Context, in *ListInput, kind string, other
 		Limit:      in.Limit,
 	}
 	if in.Cursor != "" {
-		if q.Offset, err = offsetOf("api.list", in.Cursor); err != nil {
+		if q.Offset, err = parseCursor("api.list", in.Cursor); err != nil {
 			return nil, err
 		}
 	}
@@ -111,46 +111,47 @@ func (s *Server) ListPage(ctx context.Context, in *ListInput, kind string, other
 		}
 	}
 	if in.Import != "" {
-		brought, err := v.Exchange.Brought(in.Import)
+		imported, err := v.Exchange.Brought(in.Import)
 		if err != nil {
 			return nil, err
 		}
-		q.Only = amongBoth(brought, q.Only)
+		q.Only = intersectIDs(imported, q.Only)
 	}
 	page, err := table.List(q)
 	if err != nil {
 		return nil, err
 	}
-	return Respond(v.page(table, kind, q, page), nil)
+	return Respond(v.pageView(table, kind, q, page), nil)
 }
 
-// searchIDs gives all records that a search finds, so that lists count and filter them like any others: those that say it, and those of somebody who is called so.
+// searchIDs returns all records that match a search, so that lists can count and filter them. A record matches if it contains the text
+// or refers to a person whom the text names.
 func searchIDs(ctx context.Context, v *Services, text string, kinds ...string) ([]record.ID, error) {
 	ids, err := v.Search.All(ctx, search.Request{Text: v.Desk.Sought(text), Kinds: kinds})
 	if err != nil {
 		return nil, err
 	}
-	theirs, err := ofPeople(ctx, v, text, kinds)
+	theirs, err := recordsOfMatchingPeople(ctx, v, text, kinds)
 	return append(append([]record.ID{}, ids...), theirs...), err
 }
 
-// namesakesMax is how many people may answer to what was typed. Where more do, as with the domain of their addresses, it is nobody's name.
-const namesakesMax = 20
+// maxMatchingPeople is the most people that a search can match and still count as a name. An email domain, for example, matches more.
+const maxMatchingPeople = 20
 
-// mayBeSomebody matches what people are looked for by: a word of their name or address, or a telephone number.
-var mayBeSomebody = regexp.MustCompile(`\pL{2}|\d{6}`)
+// personQueryPattern matches text that could identify a person: part of a name, an email address or a phone number.
+var personQueryPattern = regexp.MustCompile(`\pL{2}|\d{6}`)
 
-// ofPeople gives the records that name somebody who is called so, such as the tickets of a caller.
-func ofPeople(ctx context.Context, v *Services, text string, kinds []string) ([]record.ID, error) {
-	if !mayBeSomebody.MatchString(text) || slices.Contains(kinds, identity.Person) {
+// recordsOfMatchingPeople returns the records that refer to a person who matches text, such as a requester's tickets.
+func recordsOfMatchingPeople(ctx context.Context, v *Services, text string, kinds []string) ([]record.ID, error) {
+	if !personQueryPattern.MatchString(text) || slices.Contains(kinds, identity.Person) {
 		return nil, nil
 	}
-	called, err := v.Search.Search(ctx, search.Request{Text: text, Kinds: []string{identity.Person}, Limit: namesakesMax + 1, Exact: true})
-	if err != nil || len(called) == 0 || len(called) > namesakesMax {
+	people, err := v.Search.Search(ctx, search.Request{Text: text, Kinds: []string{identity.Person}, Limit: maxMatchingPeople + 1, Exact: true})
+	if err != nil || len(people) == 0 || len(people) > maxMatchingPeople {
 		return nil, err
 	}
-	who := make([]string, len(called))
-	for i, hit := range called {
+	who := make([]string, len(people))
+	for i, hit := range people {
 		who[i] = hit.ID.String()
 	}
 	var theirs []record.ID
@@ -169,8 +170,8 @@ func ofPeople(ctx context.Context, v *Services, text string, kinds []string) ([]
 	return theirs, nil
 }
 
-// amongBoth gives the records of one list that are in the other, of which nil has all.
-func amongBoth(records, others []record.ID) []record.ID {
+// intersectIDs returns the records that are also in others. A nil others matches every record.
+func intersectIDs(records, others []record.ID) []record.ID {
 	if others == nil {
 		return append([]record.ID{}, records...)
 	}
@@ -181,13 +182,13 @@ func amongBoth(records, others []record.ID) []record.ID {
 	return slices.DeleteFunc(append([]record.ID{}, records...), func(id record.ID) bool { return !known[id] })
 }
 
-// applyView adds the filters that a named view stands for. Records without a life cycle are always open, and whose they are is said by whoever works on them,
-// or owns them.
+// applyView adds the filters of a named view to q. Records without a workflow count as open. A record belongs to its assignee, or to
+// its owner if the kind has no assignee.
 func applyView(v *Services, table *query.Table, view string, q *query.Request) {
 	facets, filters := table.Facets(), q.Filters
-	whose := trait.FieldAssignee
-	if !slices.Contains(facets, whose) {
-		whose = trait.FieldOwner
+	personField := trait.FieldAssignee
+	if !slices.Contains(facets, personField) {
+		personField = trait.FieldOwner
 	}
 	open := func() {
 		if slices.Contains(facets, query.FacetPhase) {
@@ -199,7 +200,7 @@ func applyView(v *Services, table *query.Table, view string, q *query.Request) {
 		open()
 	case "mine":
 		open()
-		filters[whose] = []string{v.Actor.Person.String()}
+		filters[personField] = []string{v.Actor.Person.String()}
 	case "team":
 		open()
 		filters[trait.FieldTeam] = v.MyTeams()
@@ -213,7 +214,7 @@ func applyView(v *Services, table *query.Table, view string, q *query.Request) {
 		}
 	case "unassigned":
 		open()
-		filters[whose] = []string{query.None}
+		filters[personField] = []string{query.None}
 	case "pending":
 		filters[query.FacetMark] = []string{query.MarkPending}
 	case "conflicts":
@@ -221,7 +222,7 @@ func applyView(v *Services, table *query.Table, view string, q *query.Request) {
 	}
 }
 
-// MyTeams gives the teams that whoever works here is in; where there are none, a key that no record has.
+// MyTeams returns the ids of the actor's teams. If there are none, it returns the zero id, so that a filter matches nothing.
 func (v *Services) MyTeams() []string {
 	mine := []string{}
 	if me, err := v.Store.View(v.Actor.Person); err == nil && me != nil {
@@ -244,13 +245,13 @@ func (v *Services) MyTeams() []string {
 	return mine
 }
 
-func (v *Services) page(table *query.Table, kind string, q query.Request, page *query.Page) Page {
+func (v *Services) pageView(table *query.Table, kind string, q query.Request, page *query.Page) Page {
 	view := Page{
 		Rows: make([]Row, 0, len(page.Rows)), Total: page.Total, Offset: page.Offset, Revision: strconv.FormatUint(page.Revision, 10),
 		Facets: make(map[string][]FacetCount, len(page.Facets)),
 	}
 	for i := range page.Rows {
-		view.Rows = append(view.Rows, v.row(table, &page.Rows[i]))
+		view.Rows = append(view.Rows, v.rowView(table, &page.Rows[i]))
 	}
 	if end := page.Offset + len(page.Rows); end < page.Total {
 		next := strconv.Itoa(end)
@@ -266,7 +267,7 @@ func (v *Services) page(table *query.Table, kind string, q query.Request, page *
 	return view
 }
 
-func (v *Services) row(table *query.Table, row *query.Row) Row {
+func (v *Services) rowView(table *query.Table, row *query.Row) Row {
 	first := func(facet string) string {
 		if keys := table.Values(row, facet); len(keys) > 0 && keys[0] != query.None {
 			return keys[0]
@@ -284,7 +285,7 @@ func (v *Services) row(table *query.Table, row *query.Row) Row {
 		ID: row.ID.String(), Kind: row.Kind, Provisional: row.Provisional, Title: row.Title, Site: cmp.Or(row.Space.Site(), first("site")),
 		Status: cmp.Or(first("status"), first("stage")), StatusPhase: first(query.FacetPhase), Category: first("category"),
 		Assignee: refTo("assignee"), Team: refTo("team"), Service: refTo("service"), Owner: refTo("owner"),
-		Tags:      tagsOf(table.Values(row, "tags")),
+		Tags:      withoutNone(table.Values(row, "tags")),
 		CreatedAt: row.Created.Time(), ChangedAt: row.Changed.Time(), Pending: row.Pending, Conflicts: row.Conflicts, Parked: row.Parked,
 	}
 	if field := v.presenter(row.Kind).UserField; field != "" {
@@ -300,7 +301,7 @@ func (v *Services) row(table *query.Table, row *query.Row) Row {
 		view.StatusLabel = v.Label(row.Kind, "status", view.Status)
 	}
 	view.Inactive = first(identity.FieldActive) == query.No
-	for _, role := range tagsOf(table.Values(row, "roles")) {
+	for _, role := range withoutNone(table.Values(row, "roles")) {
 		view.Roles = append(view.Roles, cmp.Or(v.Label(row.Kind, "roles", role), role))
 	}
 	if row.Due != 0 {
@@ -310,11 +311,11 @@ func (v *Services) row(table *query.Table, row *query.Row) Row {
 	return view
 }
 
-func tagsOf(keys []string) []string {
+func withoutNone(keys []string) []string {
 	return slices.DeleteFunc(append([]string{}, keys...), func(key string) bool { return key == query.None })
 }
 
-// facetLabel gives the words for a key of a facet.
+// facetLabel returns the display label of a facet value.
 func (v *Services) facetLabel(kind, facet, key string) string {
 	if key == query.None {
 		return "None"

@@ -8,7 +8,7 @@ import (
 	"holdfast/backend/engine/store"
 )
 
-// lostAttachments gives a finding for each attachment that was set aside as damaged and that no device has replaced.
+// lostAttachments returns a finding for each corrupt attachment that was quarantined and that no device has replaced.
 func lostAttachments(v *Services) ([]store.Finding, error) {
 	damaged, err := v.Store.Blobs().ListDamaged()
 	findings := make([]store.Finding, 0, len(damaged))

@@ -13,31 +13,31 @@ import (
 	"holdfast/backend/service/automation"
 )
 
-// Macro is something that people do to records by one key.
+// Macro is a predefined set of edits that a user applies with one key press.
 type Macro struct {
 	Key   string   `json:"key"`
 	Label string   `json:"label"`
-	Digit int      `json:"digit,omitempty" doc:"the key that does it once the list is open"`
+	Digit int      `json:"digit,omitempty" doc:"the shortcut key while the macro list is open"`
 	Kinds []string `json:"kinds"`
-	Says  []string `json:"says" doc:"what it changes, in words"`
-	Reply string   `json:"reply,omitempty" doc:"what whoever asked is told; words in braces are filled in for each record"`
-	Note  string   `json:"note,omitempty" doc:"what colleagues are told"`
+	Says  []string `json:"says" doc:"a description of each edit"`
+	Reply string   `json:"reply,omitempty" doc:"the reply to the requester; placeholders in braces are filled in for each record"`
+	Note  string   `json:"note,omitempty" doc:"the internal note"`
 }
 
-// Macros are those for records of some kinds.
+// Macros lists the macros for some kinds.
 type Macros struct {
 	Macros []Macro `json:"macros"`
 }
 
 type macrosInput struct {
-	Kind []string `query:"kind,explode" minItems:"1" doc:"the kinds of the records that are meant"`
+	Kind []string `query:"kind,explode" minItems:"1" doc:"the kinds of the selected records"`
 }
 
 func (s *Server) registerMacros(router huma.API) {
-	Handle(router, http.MethodGet, "/macros", "list-macros", "What people do to records by one key", s.macros)
+	Handle(router, http.MethodGet, "/macros", "list-macros", "What people do to records by one key", s.listMacros)
 }
 
-func (s *Server) macros(_ context.Context, in *macrosInput) (*Body[Macros], error) {
+func (s *Server) listMacros(_ context.Context, in *macrosInput) (*Body[Macros], error) {
 	v, err := s.Services("api.macros")
 	if err != nil {
 		return nil, err
@@ -45,44 +45,44 @@ func (s *Server) macros(_ context.Context, in *macrosInput) (*Body[Macros], erro
 	all := Macros{Macros: []Macro{}}
 	for _, macro := range automation.Offered(v.Config.Words().Macros(), in.Kind) {
 		all.Macros = append(all.Macros, Macro{
-			Key: macro.Key, Label: macro.Label, Digit: macro.Digit, Kinds: macro.Kinds, Says: actionSaid(v, macro.Kinds[0], &macro.Do),
+			Key: macro.Key, Label: macro.Label, Digit: macro.Digit, Kinds: macro.Kinds, Says: describeAction(v, macro.Kinds[0], &macro.Do),
 			Reply: macro.Do.Reply, Note: macro.Do.Note,
 		})
 	}
 	return Respond(all, nil)
 }
 
-// actionSaid puts what an action changes into words: "Status: On hold".
-func actionSaid(v *Services, kindName string, do *automation.Action) []string {
-	said := []string{}
+// describeAction returns one line for each field that an action sets, such as "Status: On hold".
+func describeAction(v *Services, kindName string, do *automation.Action) []string {
+	lines := []string{}
 	kind, known := v.Kinds.Kind(kindName)
 	if !known {
-		return said
+		return lines
 	}
-	say := func(field, key string) {
+	addLine := func(field, key string) {
 		definition, _ := kind.Field(field)
-		said = append(said, definition.Label+": "+v.Label(kindName, field, key))
+		lines = append(lines, definition.Label+": "+v.Label(kindName, field, key))
 	}
 	if do.Status != "" {
-		say(lifeCycle(kind), do.Status)
+		addLine(stateField(kind), do.Status)
 	}
 	for _, field := range slices.Sorted(maps.Keys(do.Fields)) {
 		word := do.Fields[field]
 		if me := v.Ref(v.Actor.Person); word == automation.Me && me != nil {
 			word = me.Title
-		} else if id, found := v.referencedIn(kindName, do.File, field, word); found {
+		} else if id, found := v.resolveReference(kindName, do.File, field, word); found {
 			word = v.Desk.NameOf(id)
 		}
-		say(field, word)
+		addLine(field, word)
 	}
 	for _, tag := range do.Tags {
-		say(trait.FieldTags, tag)
+		addLine(trait.FieldTags, tag)
 	}
-	return said
+	return lines
 }
 
-// macroCalled gives the macro with a key; nil for none.
-func macroCalled(v *Services, key string) (*automation.Macro, error) {
+// findMacro returns the macro with a key, or nil if key is empty. An unknown key is fault.Invalid.
+func findMacro(v *Services, key string) (*automation.Macro, error) {
 	if key == "" {
 		return nil, nil
 	}

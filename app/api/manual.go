@@ -16,8 +16,8 @@ type ManualPage struct {
 	Name     string `json:"name"`
 	Title    string `json:"title"`
 	Part     string `json:"part" enum:"tasks,emergencies,reference"`
-	Language string `json:"language" doc:"in which it is written"`
-	HTML     string `json:"html,omitempty" doc:"not in lists"`
+	Language string `json:"language" doc:"the language of the page"`
+	HTML     string `json:"html,omitempty" doc:"omitted in lists"`
 }
 
 // Manual lists pages.
@@ -40,12 +40,12 @@ type manualPictureInput struct {
 }
 
 func (s deviceRoutes) registerManual(router huma.API) {
-	Handle(router, http.MethodGet, "/manual", "manual", "The pages of the manual", manual)
-	Handle(router, http.MethodGet, "/manual/{name}", "manual-page", "A page of the manual", manualPage)
-	HandleDownload(router, "/manual/pictures/{name}", "manual-picture", "A picture of the manual", "image/png", manualPicture)
+	Handle(router, http.MethodGet, "/manual", "manual", "The pages of the manual", listManualPages)
+	Handle(router, http.MethodGet, "/manual/{name}", "manual-page", "A page of the manual", getManualPage)
+	HandleDownload(router, "/manual/pictures/{name}", "manual-picture", "A picture of the manual", "image/png", getManualPicture)
 }
 
-func manual(_ context.Context, in *manualInput) (*Body[Manual], error) {
+func listManualPages(_ context.Context, in *manualInput) (*Body[Manual], error) {
 	pages := []ManualPage{}
 	for _, page := range docs.Find(docs.Manual(in.Language), in.Words) {
 		pages = append(pages, ManualPage{Name: page.Name, Title: page.Title, Part: page.Part, Language: page.Language})
@@ -53,24 +53,24 @@ func manual(_ context.Context, in *manualInput) (*Body[Manual], error) {
 	return Respond(Manual{pages}, nil)
 }
 
-func manualPage(_ context.Context, in *manualPageInput) (*Body[ManualPage], error) {
+func getManualPage(_ context.Context, in *manualPageInput) (*Body[ManualPage], error) {
 	for _, page := range docs.Manual(in.Language) {
 		if page.Name == in.Name {
 			html := markdown.New().HTML(page.Linked("/manual/", Base+"/manual/pictures/"))
 			return Respond(ManualPage{Name: page.Name, Title: page.Title, Part: page.Part, Language: page.Language, HTML: html}, nil)
 		}
 	}
-	return nil, notInManual()
+	return nil, manualNotFoundError()
 }
 
-func manualPicture(_ context.Context, in *manualPictureInput) (*huma.StreamResponse, error) {
+func getManualPicture(_ context.Context, in *manualPictureInput) (*huma.StreamResponse, error) {
 	picture, err := docs.Picture(in.Name)
 	if err != nil {
-		return nil, ProblemFrom(notInManual())
+		return nil, ProblemFrom(manualNotFoundError())
 	}
 	return DownloadBytes("image/png", in.Name, picture), nil
 }
 
-func notInManual() error {
+func manualNotFoundError() error {
 	return fault.New(fault.NotFound, "api.manual", "That is not in the manual. Look through its contents.")
 }

@@ -14,10 +14,10 @@ import (
 	"holdfast/backend/format/markdown"
 )
 
-// MentionView is a record on which somebody wants a person to look.
+// MentionView is a record on which the user was mentioned.
 type MentionView struct {
 	Record LinkedView `json:"record"`
-	Text   string     `json:"text" doc:"what was said, without marks of Markdown; empty where nothing was"`
+	Text   string     `json:"text" doc:"the reply or note as plain text; empty if there is none"`
 	By     *Ref       `json:"by"`
 	At     *time.Time `json:"at,omitempty"`
 }
@@ -27,7 +27,7 @@ type MentionList struct {
 	Mentions []MentionView `json:"mentions"`
 }
 
-func (s *Server) registerMentioned(router huma.API) {
+func (s *Server) registerMentions(router huma.API) {
 	Handle(router, http.MethodGet, "/mentions", "list-mentions",
 		"Where the person of this device was mentioned and has not looked since; taking them out of the record's field mentioned settles it", s.listMentions)
 }
@@ -56,7 +56,7 @@ func (s *Server) listMentions(context.Context, *struct{}) (*Body[MentionList], e
 	return Respond(list, nil)
 }
 
-// mentionView finds what was said when the person of this device was mentioned last.
+// mentionView returns the reply or note in which the actor was last mentioned on a record.
 func mentionView(v *Services, state *record.State) MentionView {
 	view := MentionView{Record: v.LinkedView(state.ID)}
 	var by []record.EditID

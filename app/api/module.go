@@ -65,12 +65,12 @@ type Presenter struct {
 	// PreferredByNumber ranks the records before equally good hits when somebody searches for a bare number.
 	PreferredByNumber bool
 
-	// DescribeStep adds the consequences of a workflow step to its view.
+	// DescribeTransition adds the consequences of a workflow transition to its view.
 	DescribeStep func(v *Services, step *desk.Step, view *Step)
 
 	// UnroutedApprovals is a list filter for records that can be approved before the leader has named their approvers.
 	UnroutedApprovals map[string][]string
-	// ApprovalBrief summarises a record in the list of pending approvals.
+	// ApprovalSummary summarises a record in the list of pending approvals.
 	ApprovalBrief func(r *Reading, state *record.State) *ChangeBrief
 	// HostsVotes says that the records are meetings in which votes can be cast.
 	HostsVotes bool
@@ -115,7 +115,7 @@ func (e *Extensions) describeEntry(v *Services, field string, value record.Value
 	return "", false
 }
 
-func (e *Extensions) importable(kind *record.Kind) bool {
+func (e *Extensions) isImportable(kind *record.Kind) bool {
 	for i := range e.modules {
 		if importable := e.modules[i].Importable; importable != nil && importable(kind) {
 			return true

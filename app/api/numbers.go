@@ -8,9 +8,9 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 )
 
-// Numbered answers which record has a number.
+// NumberLookup is the result of looking up a record by its number.
 type Numbered struct {
-	Record *Ref `json:"record,omitempty" doc:"left out where this device holds none"`
+	Record *Ref `json:"record,omitempty" doc:"absent if this device has no such record"`
 }
 
 type numberInput struct {
@@ -18,10 +18,10 @@ type numberInput struct {
 }
 
 func (s *Server) registerNumbers(router huma.API) {
-	Handle(router, http.MethodGet, "/numbers/{name}", "numbered", "The record with a number", s.numbered)
+	Handle(router, http.MethodGet, "/numbers/{name}", "numbered", "The record with a number", s.lookUpNumber)
 }
 
-func (s *Server) numbered(_ context.Context, in *numberInput) (*Body[Numbered], error) {
+func (s *Server) lookUpNumber(_ context.Context, in *numberInput) (*Body[Numbered], error) {
 	v, err := s.Services("api.numbered")
 	if err != nil {
 		return nil, err

@@ -18,35 +18,35 @@ import (
 // Board shows records in columns by one of their fields.
 type Board struct {
 	Columns []BoardColumn `json:"columns"`
-	LeftOut []string      `json:"leftOut,omitempty" doc:"filters that mean nothing any more"`
+	LeftOut []string      `json:"leftOut,omitempty" doc:"filters that were ignored because they are no longer valid"`
 }
 
-// BoardColumn are the records that have one value.
+// BoardColumn holds the records that have one value.
 type BoardColumn struct {
 	FacetCount
-	Phase   string `json:"phase,omitempty" doc:"of a state: open, paused, resolved or closed"`
-	Records []Row  `json:"records" doc:"the first ones; the others are had from the list by a filter"`
+	Phase   string `json:"phase,omitempty" doc:"for a state: open, paused, resolved or closed"`
+	Records []Row  `json:"records" doc:"the first records; filter the list to get the rest"`
 }
 
 type boardInput struct {
 	RecordsChoice
-	By    string `query:"by" required:"true" doc:"a field that its lists can be filtered by, with one value for each record"`
+	By    string `query:"by" required:"true" doc:"a filterable field with one value per record"`
 	Sort  string `query:"sort" default:"-changedAt"`
-	Limit int    `query:"limit" default:"20" minimum:"1" maximum:"200" doc:"how many records of each column are given"`
+	Limit int    `query:"limit" default:"20" minimum:"1" maximum:"200" doc:"the maximum number of records per column"`
 }
 
-// Calendar shows records on the days of one of their dates.
+// Calendar groups records by day, using one of their date fields.
 type Calendar struct {
 	Days    []CalendarDay `json:"days"`
 	Zone    string        `json:"zone" doc:"the time zone of the days"`
-	LeftOut []string      `json:"leftOut,omitempty" doc:"filters that mean nothing any more"`
+	LeftOut []string      `json:"leftOut,omitempty" doc:"filters that were ignored because they are no longer valid"`
 }
 
-// CalendarDay is a day with the records whose date lies on it.
+// CalendarDay is a day with its records.
 type CalendarDay struct {
 	Day     string          `json:"day" example:"2026-12-01"`
 	Count   int             `json:"count"`
-	Records []CalendarEntry `json:"records" doc:"the first ones of the day; the others are had from the list by a filter"`
+	Records []CalendarEntry `json:"records" doc:"the first records of the day; filter the list to get the rest"`
 }
 
 // CalendarEntry is a record with its date.
@@ -60,15 +60,15 @@ type calendarInput struct {
 	By    string `query:"by" required:"true" doc:"one of the kind's dates"`
 	From  string `query:"from" required:"true" doc:"the first day, such as 2026-12-01"`
 	Days  int    `query:"days" default:"42" minimum:"1" maximum:"100"`
-	Limit int    `query:"limit" default:"5" minimum:"1" maximum:"200" doc:"how many records of each day are given"`
+	Limit int    `query:"limit" default:"5" minimum:"1" maximum:"200" doc:"the maximum number of records per day"`
 }
 
 func (s *Server) registerOverviews(router huma.API) {
-	Handle(router, http.MethodGet, "/board", "get-board", "Records in columns by a state or another field, with the first of each column", s.board)
-	Handle(router, http.MethodGet, "/calendar", "get-calendar", "Records by the day of one of their dates, with the first of each day", s.calendar)
+	Handle(router, http.MethodGet, "/board", "get-board", "Records in columns by a state or another field, with the first of each column", s.getBoard)
+	Handle(router, http.MethodGet, "/calendar", "get-calendar", "Records by the day of one of their dates, with the first of each day", s.getCalendar)
 }
 
-func (s *Server) board(ctx context.Context, in *boardInput) (*Body[Board], error) {
+func (s *Server) getBoard(ctx context.Context, in *boardInput) (*Body[Board], error) {
 	const op = "api.board"
 	v, err := s.Services(op)
 	if err != nil {
@@ -84,28 +84,28 @@ func (s *Server) board(ctx context.Context, in *boardInput) (*Body[Board], error
 	for _, choice := range v.Choices(kind.Name, in.By) {
 		phases[choice.Key] = choice.Phase
 	}
-	groups, err := table.Board(q, in.By, groupsOf(v, kind.Name, in.By))
+	groups, err := table.Board(q, in.By, orderedGroupKeys(v, kind.Name, in.By))
 	if err != nil {
 		return nil, err
 	}
 	board := Board{Columns: []BoardColumn{}, LeftOut: leftOut}
 	for _, group := range groups {
 		if _, choice := phases[group.Key]; !choice && group.Count == 0 {
-			continue // nobody can choose it, and nothing has it
+			continue // not a valid choice, and no record has it
 		}
 		column := BoardColumn{
 			FacetCount: FacetCount{Key: group.Key, Label: v.facetLabel(kind.Name, in.By, group.Key), Count: group.Count},
 			Phase:      phases[group.Key], Records: make([]Row, 0, len(group.Rows)),
 		}
 		for i := range group.Rows {
-			column.Records = append(column.Records, v.row(table, &group.Rows[i]))
+			column.Records = append(column.Records, v.rowView(table, &group.Rows[i]))
 		}
 		board.Columns = append(board.Columns, column)
 	}
 	return Respond(board, nil)
 }
 
-func (s *Server) calendar(ctx context.Context, in *calendarInput) (*Body[Calendar], error) {
+func (s *Server) getCalendar(ctx context.Context, in *calendarInput) (*Body[Calendar], error) {
 	const op = "api.calendar"
 	v, err := s.Services(op)
 	if err != nil {
@@ -124,11 +124,11 @@ func (s *Server) calendar(ctx context.Context, in *calendarInput) (*Body[Calenda
 		return nil, fault.Newf(fault.Invalid, op, "%q is no day. Write it as 2026-12-01.", in.From)
 	}
 	table := v.Tables.For(kind.Name)
-	date := cmp.Or(shortDates[in.By], in.By)
+	date := cmp.Or(dateAliases[in.By], in.By)
 	if !slices.Contains(table.Dates(), date) {
 		return nil, fault.Newf(fault.Invalid, op, "%s has no date called %q. There are: %s.", kind.Label, in.By, strings.Join(table.Dates(), ", "))
 	}
-	start := dayStart(kind, date, zone)
+	start := dayStartFunc(kind, date, zone)
 	bounds := make([]clock.Stamp, 0, in.Days+1)
 	for day := range in.Days + 1 {
 		bounds = append(bounds, clock.At(start(first.Add(day))))
@@ -143,7 +143,7 @@ func (s *Server) calendar(ctx context.Context, in *calendarInput) (*Body[Calenda
 		day := CalendarDay{Day: first.Add(i).String(), Count: group.Count, Records: make([]CalendarEntry, 0, len(group.Rows))}
 		for j := range group.Rows {
 			row := &group.Rows[j]
-			day.Records = append(day.Records, CalendarEntry{v.row(table, row), table.Date(row, date).Time()})
+			day.Records = append(day.Records, CalendarEntry{v.rowView(table, row), table.Date(row, date).Time()})
 		}
 		calendar.Days = append(calendar.Days, day)
 	}

@@ -20,63 +20,65 @@ import (
 
 // Program is the running program as the API sees it.
 type Program interface {
-	// Services gives the services of this device's site, or nil before the first run is done.
+	// Services returns the services of this device's site, or nil before the first run is complete.
 	Services() *Services
-	// Prefs gives this device's own settings.
+	// Prefs returns this device's local preferences.
 	Prefs() *prefs.Prefs
-	// Drafts gives what was typed here and not yet saved.
+	// Drafts returns the store of unsaved input.
 	Drafts() *drafts.Drafts
-	// Wiped says that the data of this device was removed on an administrator's word; "" otherwise.
+	// Wiped returns a message if an administrator had this device's data erased, and "" otherwise.
 	Wiped() string
 	// DataFolder and Version describe the program.
 	DataFolder() string
 	Version() string
-	// Unwritten gives the secrets that were made here to be written down, and that nobody has said to have written down.
+	// UnconfirmedSecrets returns the recovery secrets that the user has not yet confirmed writing down.
 	Unwritten() (drafts.Secrets, error)
-	// Found starts a new site; Join enrols this device with an invite. Both leave Services usable, and give the recovery
-	// code of a data folder that was to be encrypted: nobody can ask for it again, unless it is to be kept.
+	// CreateSite starts a new site, and Join enrols this device with an invite. After either, Services is usable. Both return the
+	// recovery code of a newly encrypted data folder, which cannot be retrieved later unless Keep is set.
 	Found(ctx context.Context, f FirstSite) (recovery string, err error)
 	Join(ctx context.Context, j Joining) (recovery string, err error)
 	// ComputerZone returns this computer's time zone under its IANA name.
 	ComputerZone() *time.Location
-	// Locked gives the code of what keeps an encrypted data folder shut until Unlock opens it; "" where it is open.
+	// Locked returns the reason why the encrypted data folder needs Unlock, or "" if it is open.
 	Locked() fault.Code
 	Unlock(ctx context.Context, with Unlocking) error
-	// Changes tells about changes of records, sync and configuration until ctx ends.
+	// Changes reports updates to records, sync status and configuration until ctx is cancelled.
 	Changes(ctx context.Context) <-chan ChangeEvent
 }
 
-// FirstSite is what a person says to start a new site.
+// SiteOptions holds the settings for creating a new site.
 type FirstSite struct {
 	Name, Code, Person string
-	Device             string // what this device is called; the computer's name when empty
+	Device             string // the device's name; defaults to the computer's name
 	Zone               string // the site's IANA time zone; this computer's when empty
 	BerlinCalendar     bool   // keep the example calendar, with Berlin office hours and German holidays
 	Starter, Sample    bool
-	Tickets            int    // above 0: the sample organisation with so many in its past
-	Seed               uint32 // of that past
+	Tickets            int    // if positive, generate the sample organisation with this many past tickets
+	Seed               uint32 // the random seed of those tickets
 	Encrypt            bool   // encrypt the data folder
-	Passphrase         string // opens the encrypted folder from day to day; "": the computer's keyring, or the passphrase of the environment
-	Language           string // of the configuration, the starter pack and the sample organisation: "de"; English otherwise
-	Keep               bool   // make the recovery key, too, and keep all that is to be written down until it is
+	// Passphrase unlocks the encrypted folder. If it is empty, the system keyring or the environment's passphrase is used.
+	Passphrase string
+	// Language is "de" for a German configuration, starter pack and sample organisation. The default is English.
+	Language string
+	Keep     bool // also create the recovery key, and store the secrets until they are written down
 }
 
-// Joining is what a person says to join a site.
+// JoinOptions holds the settings for joining a site.
 type Joining struct {
 	Invite, Person, Device string
 	Encrypt                bool   // encrypt the data folder
-	Passphrase             string // as in FirstSite
-	Keep                   bool   // keep the recovery code until it is written down
-	AskAlike               bool   // fail, with the invite unused, where somebody has a name like the person's already
+	Passphrase             string // as in SiteOptions
+	Keep                   bool   // store the recovery code until it is written down
+	AskAlike               bool   // fail without using the invite if a person with a similar name exists
 }
 
-// Unlocking is what a person opens an encrypted data folder with. With neither, the keyring is asked once more.
+// UnlockOptions holds the secret that unlocks an encrypted data folder. If both fields are empty, the keyring is tried again.
 type Unlocking struct {
-	Passphrase   string // beside RecoveryCode: the folder's new one
+	Passphrase   string // together with RecoveryCode, this is the new passphrase
 	RecoveryCode string
 }
 
-// Services are the parts of a set-up site.
+// Services gives handlers access to the components of a site, on behalf of Actor.
 type Services struct {
 	Desk     *desk.Desk
 	Kinds    record.Catalogue
@@ -90,7 +92,7 @@ type Services struct {
 	Bundles  Bundles
 	Files    Files
 	Company  Company
-	// Seal encrypts the secret of a connection for the nodes.
+	// Seal encrypts a connection's secret so that only nodes can read it.
 	Seal   func(of *record.State, secret string) (record.Value, error)
 	Tally  *metriccache.Tally
 	Pack   *emergencypack.Keeper
@@ -115,9 +117,9 @@ type Store interface {
 	EachView(ctx context.Context, yield func(*record.State) error) error
 	PendingCount() int
 	PendingOf(id record.ID) []*record.Edit
-	// PendingEdit gives an edit that is here and not decided yet.
+	// PendingEdit returns a tentative edit and whether it exists.
 	PendingEdit(id record.EditID) (*record.Edit, bool)
-	// Edit gives a tentative edit, or one that is decided as far as they are kept; nil, nil otherwise.
+	// Edit returns a tentative edit, or a committed one that is still retained. Otherwise it returns nil, nil.
 	Edit(id record.EditID) (*record.Edit, error)
 	record.Reader
 	PendingAfter(space record.Space, after store.PendingCursor, limit int) []*record.Edit
@@ -130,40 +132,40 @@ type Store interface {
 	Conflicted(ctx context.Context) ([]record.ID, error)
 }
 
-// Configuration is the repository of configuration and runbooks with its draft, as the desk publishes it.
+// Configuration is the versioned repository of configuration files and runbooks, with this device's draft.
 type Configuration interface {
-	// Words gives what the configuration in force calls things.
+	// Published returns the configuration that is in effect.
 	Words() Words
 	Status(ctx context.Context) (ConfigStatus, error)
 	File(ctx context.Context, path, commit string) (ConfigFile, error)
-	// Shape says what a file may contain, whether there is one or not.
+	// FileSchema describes what a file may contain, whether or not it exists.
 	Shape(path string) ConfigShape
 	Edit(ctx context.Context, path, text, base string) (ConfigEdited, error)
-	// StarterNews names the files of the starter pack that the draft lacks; TakeStarterNews puts them into it.
+	// StarterUpdates lists the starter pack's files that the draft lacks, and ApplyStarterUpdates adds them.
 	StarterNews(ctx context.Context) (StarterNews, error)
 	TakeStarterNews(ctx context.Context) (ConfigEdited, error)
-	// Form reads a file for a form, or writes a form's value into its text.
+	// Form parses a file for a form, or writes a form's value into its text.
 	Form(ctx context.Context, path, text string, value map[string]any) (ConfigForm, error)
 	// DraftDesks returns read-only desks that work by the draft, with the file at path replaced by text. draft applies it from now on.
 	// retroactive applies it to the past too, and is nil if the draft changes no workflow or SLA.
 	DraftDesks(ctx context.Context, path, text string) (draft, retroactive *desk.Desk, err error)
-	// Rehearse says what a rule would have done, from the histories of the records that are here.
+	// DryRunRule reports what a rule would have done, based on the histories of the records on this device.
 	Rehearse(ctx context.Context, path, text string, all bool) (Rehearsal, error)
 	// Holidays reads the days of an iCalendar file.
 	Holidays(text string) (Holidays, error)
 	Log(ctx context.Context, limit int) ([]ConfigCommit, error)
 	Diff(ctx context.Context, from, to string) ([]ConfigFileDiff, error)
 	Publish(ctx context.Context, message string) (Publication, error)
-	// Merge brings a version that was overtaken into the draft.
+	// Merge merges a superseded version into the draft.
 	Merge(ctx context.Context, commit string) (Publication, error)
 	Revert(ctx context.Context, commit string) (ConfigEdited, error)
 	Discard(ctx context.Context) error
 	Runbooks(ctx context.Context) ([]Runbook, error)
-	// Verify reads the whole folder of the configuration, mends what is damaged, and says how it stands.
+	// Verify reads the whole configuration repository, repairs any damage and returns the results.
 	Verify(ctx context.Context) ([]Check, error)
 }
 
-// Sync is what people see and do about sharing.
+// Sync reports on and controls synchronisation, devices and cluster membership.
 type Sync interface {
 	Status() SyncStatus
 	Pause() error
@@ -171,46 +173,47 @@ type Sync interface {
 	Members(ctx context.Context) (Members, error)
 	Promote(ctx context.Context, id string) error
 	Remove(ctx context.Context, id string) error
-	Invite(ctx context.Context, wish InviteWish) (Invite, error)
+	Invite(ctx context.Context, request InviteWish) (Invite, error)
 	Invites(ctx context.Context) ([]Invite, error)
-	// WithdrawInvite takes back one that nobody has used.
+	// WithdrawInvite cancels an unused invite.
 	WithdrawInvite(ctx context.Context, id string) error
 	Devices(ctx context.Context) ([]Device, error)
-	// Rename says what a device is called, SetSites for which sites it is, SetAddress where a node of the group is reached.
+	// Rename and SetSites change a device's name and sites. SetAddress changes a node's address.
 	Rename(ctx context.Context, id, name string) error
-	SetSites(ctx context.Context, id string, wish SitesWish) error
+	SetSites(ctx context.Context, id string, request SitesWish) error
 	SetAddress(ctx context.Context, id, address string) error
-	// Care gives what makes the cluster recoverable, without checks.
+	// ClusterHealth returns the cluster's recovery status, without the checks.
 	Care(ctx context.Context) (Care, error)
-	// Backup writes a proven backup to a file of this computer.
+	// Backup writes a verified backup to a local file.
 	Backup(ctx context.Context, file string) (Backup, error)
-	// RecoveryKey makes a new recovery key of the cluster; the one before is void. With keep it is among what Unwritten gives until it is written down.
+	// RecoveryKey creates a new recovery key and invalidates the previous one. If keep is true, UnconfirmedSecrets returns it until it
+	// is written down.
 	RecoveryKey(ctx context.Context, keep bool) (string, error)
-	// ShutOut shuts a device out from when the cluster has agreed.
-	ShutOut(ctx context.Context, id string, wish ShutOutWish) error
-	// LetIn takes that back.
+	// Revoke revokes a device. It takes effect when the edit is committed.
+	ShutOut(ctx context.Context, id string, request ShutOutWish) error
+	// Reinstate undoes Revoke.
 	LetIn(ctx context.Context, id string) error
 }
 
 // Exchange imports and exports records.
 type Exchange interface {
-	Begin(ctx context.Context, wish ImportWish) (Import, error)
+	Begin(ctx context.Context, request ImportWish) (Import, error)
 	Chunk(ctx context.Context, id string, number int, chunk []byte) error
 	Plan(ctx context.Context, id string, mapping string, corrections ImportCorrections) error
 	Run(ctx context.Context, id string) error
 	Cancel(id string) error
 	Import(id string) (Import, error)
-	// Brought gives the records that an import of this run of the program brought, or found here already.
+	// ImportedRecords returns the records that an import created or matched. Imports are forgotten when the program exits.
 	Brought(id string) ([]record.ID, error)
 	Export(ctx context.Context, w io.Writer, files bool) error
 }
 
-// ChangeEvent tells a UI what to fetch again. No ids means that many records changed.
+// ChangeEvent tells a client what to reload. If IDs is empty, many records changed.
 type ChangeEvent struct {
 	Revision string   `json:"revision"`
 	IDs      []string `json:"ids"`
 	Kinds    []string `json:"kinds"`
 	Sync     bool     `json:"sync"`
 	Config   bool     `json:"config"`
-	Present  []string `json:"present,omitempty"` // records that somebody else has opened or left, or on which they write
+	Present  []string `json:"present,omitempty"` // records on which another user's presence changed
 }

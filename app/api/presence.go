@@ -10,25 +10,25 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Company tells other devices which records are open here. Nothing of it is stored.
+// Presence tells other devices which records are open on this one. Nothing is stored.
 type Company interface {
-	// Say takes what the page of a record says, and gives the people who have it open elsewhere.
+	// Say publishes the user's activity on a record and returns the people who have it open elsewhere.
 	Say(state *record.State, word presence.Word) []Present
 }
 
-// Present is somebody who has a record open on another device.
+// Viewer is a person who has a record open on another device.
 type Present struct {
 	Person record.ID
 	Writes bool
 }
 
-// PresentPerson is somebody who has a record open on another device.
+// PresentPerson is the JSON form of a Viewer.
 type PresentPerson struct {
 	Ref
-	Writes bool `json:"writes" doc:"they are writing right now"`
+	Writes bool `json:"writes" doc:"the person is typing"`
 }
 
-// PresentPeople are all of them.
+// PresentPeople lists the people who have a record open.
 type PresentPeople struct {
 	People []PresentPerson `json:"people"`
 }
@@ -36,24 +36,24 @@ type PresentPeople struct {
 type presenceInput struct {
 	ByID
 	Body struct {
-		Says string `json:"says" enum:"open,writes,left" doc:"open: again at least once a minute while it is"`
+		Says string `json:"says" enum:"open,writes,left" doc:"repeat open at least once a minute while the record is open"`
 	}
 }
 
-var presenceWords = map[string]presence.Word{"open": presence.Opened, "writes": presence.Writes, "left": presence.Left}
+var presenceActivities = map[string]presence.Word{"open": presence.Opened, "writes": presence.Writes, "left": presence.Left}
 
 func (s *Server) registerPresence(router huma.API) {
 	Handle(router, http.MethodPost, "/records/{id}/presence", "say-presence",
-		"Say that a record is open here, and who else has it open; nothing of it is stored", s.sayPresence)
+		"Say that a record is open here, and who else has it open; nothing of it is stored", s.announcePresence)
 }
 
-func (s *Server) sayPresence(ctx context.Context, in *presenceInput) (*Body[PresentPeople], error) {
+func (s *Server) announcePresence(ctx context.Context, in *presenceInput) (*Body[PresentPeople], error) {
 	v, state, err := s.LoadRecord(ctx, "api.sayPresence", in.ID)
 	if err != nil {
 		return nil, err
 	}
 	all := PresentPeople{People: []PresentPerson{}}
-	for _, present := range v.Company.Say(state, presenceWords[in.Body.Says]) {
+	for _, present := range v.Company.Say(state, presenceActivities[in.Body.Says]) {
 		if ref := v.Ref(present.Person); ref != nil {
 			all.People = append(all.People, PresentPerson{*ref, present.Writes})
 		}

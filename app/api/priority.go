@@ -10,10 +10,10 @@ type PriorityView struct {
 	Key        string `json:"key"`
 	Label      string `json:"label"`
 	Reason     string `json:"reason"`
-	Overridden bool   `json:"overridden" doc:"somebody chose it and said why; otherwise it follows from impact and urgency"`
+	Overridden bool   `json:"overridden" doc:"set manually with a reason, instead of derived from impact and urgency"`
 }
 
-// PriorityView gives a ticket's priority with how it came about.
+// PriorityView returns a ticket's priority and how it was determined.
 func (v *Services) PriorityView(state *record.State) PriorityView {
 	key := state.Shown(trait.FieldPriority).AsText()
 	view := PriorityView{Key: key, Label: v.Label(state.Kind, trait.FieldPriority, key), Reason: state.Shown(trait.FieldPriorityReason).AsText()}
@@ -23,7 +23,7 @@ func (v *Services) PriorityView(state *record.State) PriorityView {
 	return view
 }
 
-// priorityReason says what impact and urgency a priority follows from, or that another tool gave it.
+// priorityReason explains a priority by its impact and urgency, or says that it was imported.
 func priorityReason(v *Services, state *record.State) string {
 	impact, urgency := state.Shown(trait.FieldImpact).AsText(), state.Shown(trait.FieldUrgency).AsText()
 	if impact == "" || urgency == "" {

@@ -21,7 +21,7 @@ type ProposedValue struct {
 	Type     string   `json:"type"`
 	Day      bool     `json:"day,omitempty" doc:"the values are dates without a time"`
 	Effect   string   `json:"effect" enum:"replace,add,erase" doc:"add: an entry of a list, or a field of a new record"`
-	Current  []string `json:"current" doc:"in words; a set has one for each member"`
+	Current  []string `json:"current" doc:"display values; a set has one per member"`
 	Proposed []string `json:"proposed"`
 }
 
@@ -48,14 +48,14 @@ func proposedValues(v *Services, edit *record.Edit) ([]ProposedValue, error) {
 		if err != nil {
 			return nil, err
 		}
-		kind := cmp.Or(v.kindIn(edit, m), &record.Kind{})
+		kind := cmp.Or(v.mutationKind(edit, m), &record.Kind{})
 		if state != nil { // an archived record is in no list
 			known, _ := v.Kinds.Kind(state.Kind)
 			kind = cmp.Or(known, kind)
 		}
-		proposals = propose(proposals, kind, state, m)
+		proposals = addProposal(proposals, kind, state, m)
 		for _, pair := range m.With {
-			proposals = propose(proposals, kind, state, &record.Mutation{Op: record.OpSet, Record: m.Record, Field: pair.Field, Value: pair.Value})
+			proposals = addProposal(proposals, kind, state, &record.Mutation{Op: record.OpSet, Record: m.Record, Field: pair.Field, Value: pair.Value})
 		}
 	}
 	var views []ProposedValue
@@ -65,7 +65,7 @@ func proposedValues(v *Services, edit *record.Edit) ([]ProposedValue, error) {
 		}
 		view := ProposedValue{
 			Field: p.definition.Name, Label: p.definition.Label, Type: string(p.definition.Type), Day: p.definition.Day, Effect: p.effect,
-			Current: valueWords(v, p, p.current), Proposed: valueWords(v, p, p.proposed),
+			Current: displayValues(v, p, p.current), Proposed: displayValues(v, p, p.proposed),
 		}
 		if p.record != edit.Mutations[0].Record {
 			view.Record = v.Ref(p.record)
@@ -75,8 +75,8 @@ func proposedValues(v *Services, edit *record.Edit) ([]ProposedValue, error) {
 	return views, nil
 }
 
-// propose adds a mutation to the proposals. state is nil for a record that does not exist.
-func propose(proposals []*fieldProposal, kind *record.Kind, state *record.State, m *record.Mutation) []*fieldProposal {
+// addProposal adds a mutation to the proposals. state is nil for a record that does not exist.
+func addProposal(proposals []*fieldProposal, kind *record.Kind, state *record.State, m *record.Mutation) []*fieldProposal {
 	if m.Op == record.OpCreate || m.Op == record.OpSettle {
 		return proposals
 	}
@@ -116,7 +116,7 @@ func propose(proposals []*fieldProposal, kind *record.Kind, state *record.State,
 	return proposals
 }
 
-// newProposal gives the field of a mutation as it is now, with nothing changed yet.
+// newProposal returns a proposal for the mutation's field that still holds the current values.
 func newProposal(kind *record.Kind, state *record.State, m *record.Mutation) *fieldProposal {
 	definition, known := kind.Field(m.Field)
 	if m.Op == record.OpArchive || m.Op == record.OpRestore {
@@ -164,7 +164,7 @@ func currentValues(state *record.State, definition record.Definition, m *record.
 	return values
 }
 
-func valueWords(v *Services, p *fieldProposal, values []record.Value) []string {
+func displayValues(v *Services, p *fieldProposal, values []record.Value) []string {
 	words := []string{}
 	for _, value := range values {
 		switch {
@@ -203,7 +203,7 @@ func entryDetails(v *Services, p *fieldProposal, value record.Value) (words []st
 	if summary := cmp.Or(v.display(p.kind, p.definition, value), text); summary != "" && !v.Extensions.fieldHas(p.definition.Name, Itemised) {
 		return []string{summary}
 	}
-	parts := plainEntry(value)
+	parts := jsonEntry(value)
 	for _, name := range slices.Sorted(maps.Keys(parts)) {
 		words = append(words, name+": "+cmp.Or(titleOrID(v, value.AsNamed()[name].AsRef()), fmt.Sprint(parts[name])))
 	}

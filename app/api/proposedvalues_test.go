@@ -22,8 +22,8 @@ func TestAProposalNamesFilesAndShowsWhatAnEmptyValueMeans(t *testing.T) {
 		"replace[true] [false]": {Op: record.OpRestore},
 	} {
 		inactive.Archived = m.Op == record.OpRestore
-		v, p := &Services{}, propose(nil, kind, inactive, &m)[0]
-		if got := fmt.Sprint(p.effect, valueWords(v, p, p.current), valueWords(v, p, p.proposed)); got != want {
+		v, p := &Services{}, addProposal(nil, kind, inactive, &m)[0]
+		if got := fmt.Sprint(p.effect, displayValues(v, p, p.current), displayValues(v, p, p.proposed)); got != want {
 			t.Errorf("%s %s is listed as %s, want %s", m.Op, m.Field, got, want)
 		}
 	}

@@ -17,43 +17,43 @@ import (
 // RecordRow is a record in a list with its values by field.
 type RecordRow struct {
 	Row
-	CreatedBy *Ref              `json:"createdBy,omitempty" doc:"given with any values"`
-	Values    map[string]any    `json:"values" fieldValue:"true" doc:"by field, as a change takes them; what is empty is left out"`
-	Words     map[string]string `json:"words" doc:"by field, as people read them"`
+	CreatedBy *Ref              `json:"createdBy,omitempty" doc:"present if any values were requested"`
+	Values    map[string]any    `json:"values" fieldValue:"true" doc:"by field, in the format that edits accept; empty fields are omitted"`
+	Words     map[string]string `json:"words" doc:"display values by field"`
 }
 
-// RecordList is one page of records of a kind, with the counts of all that it can be filtered by.
+// RecordList is one page of records of a kind, with facet counts.
 type RecordList struct {
 	Records  []RecordRow             `json:"records"`
 	Total    int                     `json:"total"`
-	Offset   int                     `json:"offset" doc:"records of the list before these"`
+	Offset   int                     `json:"offset" doc:"the number of records before this page"`
 	Next     *string                 `json:"next" doc:"the cursor of the next page, or null"`
 	Counts   map[string][]FacetCount `json:"counts" doc:"by field: how many records have each value"`
-	Groups   []FacetCount            `json:"groups,omitempty" doc:"of a grouped list: its groups in order, each with how many records it has"`
-	LeftOut  []string                `json:"leftOut,omitempty" doc:"filters that mean nothing any more"`
+	Groups   []FacetCount            `json:"groups,omitempty" doc:"for a grouped list: the groups in order, with their sizes"`
+	LeftOut  []string                `json:"leftOut,omitempty" doc:"filters that were ignored because they are no longer valid"`
 	Zone     string                  `json:"zone" doc:"the time zone in which the days of filters begin and end"`
 	Revision string                  `json:"revision"`
 }
 
 type recordsInput struct {
 	RecordsChoice
-	Fields []string `query:"fields,explode" doc:"whose values are given; - for none. All when this is left out"`
-	Group  string   `query:"group" doc:"a field with one value: records with the same one stand together, and are sorted among themselves"`
+	Fields []string `query:"fields,explode" doc:"the fields whose values are returned; - for none; defaults to all"`
+	Group  string   `query:"group" doc:"a single-valued field to group by; the sort order applies within each group"`
 	Sort   string   `query:"sort" doc:"a field, with - before it for descending" default:"-changedAt"`
 	Cursor string   `query:"cursor"`
 	Offset int      `query:"offset" minimum:"0"`
-	Around string   `query:"around" doc:"a record's id: the page that has it in its middle, if the list has it"`
+	Around string   `query:"around" doc:"a record's id: return the page centred on it, if it is in the list"`
 	Limit  int      `query:"limit" default:"50" minimum:"1" maximum:"200"`
 }
 
-// RecordsChoice says which records are meant, for all that shows many of them.
+// RecordSelection holds the query parameters that select records for lists, boards, calendars and exports.
 type RecordsChoice struct {
-	Kind   []string `query:"kind,explode" required:"true" doc:"several only where they share a list, as incident and request do"`
+	Kind   []string `query:"kind,explode" required:"true" doc:"several kinds are allowed only if they share a list, such as incident and request"`
 	View   string   `query:"view" doc:"open, all, mine, team, overdue, unassigned, pending, conflicts"`
-	Filter []string `query:"filter,explode" doc:"field:value, where the value is its key or what people call it; me is whoever works here, - is nothing. Of a date a span: due:2026-12-01..2026-12-31, due:..today, createdAt:today-7..today. import:ID for what an import brought, as long as the program runs. Several of one field: any of them; several fields: all of them"`
-	Loose  bool     `query:"loose" doc:"leaves out filters that mean nothing any more, instead of refusing them"`
-	Zone   string   `query:"zone" doc:"where days begin and end, such as Europe/Berlin; the site's zone when it is left out"`
-	Q      string   `query:"q" doc:"only what a search for this finds"`
+	Filter []string `query:"filter,explode" doc:"field:value, where the value is a key or a label; me is the current user and - is empty. Dates take a range: due:2026-12-01..2026-12-31, due:..today, createdAt:today-7..today. import:ID selects the records of an import until the program restarts. Filters on the same field are combined with OR, others with AND"`
+	Loose  bool     `query:"loose" doc:"ignore invalid filters instead of rejecting the request"`
+	Zone   string   `query:"zone" doc:"the time zone in which days begin and end, such as Europe/Berlin; defaults to the site's"`
+	Q      string   `query:"q" doc:"only records that match this search"`
 }
 
 func (s *Server) listRecords(ctx context.Context, in *recordsInput) (*Body[RecordList], error) {
@@ -62,18 +62,18 @@ func (s *Server) listRecords(ctx context.Context, in *recordsInput) (*Body[Recor
 	if err != nil {
 		return nil, err
 	}
-	kind, q, leftOut, err := v.BuildQuery(ctx, op, &in.RecordsChoice)
+	kind, q, ignored, err := v.BuildQuery(ctx, op, &in.RecordsChoice)
 	if err != nil {
 		return nil, err
 	}
 	if in.Group != "" {
-		q.GroupBy, q.Groups = in.Group, groupsOf(v, kind.Name, in.Group)
+		q.GroupBy, q.Groups = in.Group, orderedGroupKeys(v, kind.Name, in.Group)
 	}
 	table := v.Tables.For(kind.Name)
-	q.Order, q.Descending = orderCalled(table, in.Sort)
+	q.Order, q.Descending = parseSort(table, in.Sort)
 	q.Offset, q.Limit = in.Offset, in.Limit
 	if in.Cursor != "" {
-		if q.Offset, err = offsetOf(op, in.Cursor); err != nil {
+		if q.Offset, err = parseCursor(op, in.Cursor); err != nil {
 			return nil, err
 		}
 	}
@@ -86,24 +86,24 @@ func (s *Server) listRecords(ctx context.Context, in *recordsInput) (*Body[Recor
 	if err != nil {
 		return nil, err
 	}
-	shown := v.page(table, kind.Name, q, page)
+	shown := v.pageView(table, kind.Name, q, page)
 	if len(in.Kind) == 1 {
 		delete(shown.Facets, query.FacetKind)
 	}
-	importOf(v, in.Filter, shown.Total, shown.Facets)
+	addImportFacet(v, in.Filter, shown.Total, shown.Facets)
 	zone, err := v.ZoneByName(in.Zone)
 	if err != nil {
 		return nil, err
 	}
 	list := RecordList{
 		Records: make([]RecordRow, 0, len(shown.Rows)), Total: shown.Total, Offset: shown.Offset, Next: shown.Next,
-		Counts: shown.Facets, Revision: shown.Revision, LeftOut: leftOut, Zone: zone.String(),
+		Counts: shown.Facets, Revision: shown.Revision, LeftOut: ignored, Zone: zone.String(),
 	}
 	for _, group := range page.Groups {
 		list.Groups = append(list.Groups, FacetCount{Key: group.Key, Label: v.facetLabel(kind.Name, in.Group, group.Key), Count: group.Count})
 	}
 	for i, row := range shown.Rows {
-		full, err := withValues(v, row, page.Rows[i].ID, in.Fields)
+		full, err := rowWithValues(v, row, page.Rows[i].ID, in.Fields)
 		if err != nil {
 			return nil, err
 		}
@@ -112,12 +112,13 @@ func (s *Server) listRecords(ctx context.Context, in *recordsInput) (*Body[Recor
 	return Respond(list, nil)
 }
 
-// BuildQuery gives the first of the kinds that are meant, a request that keeps to what was chosen, and the filters that were left out.
-func (v *Services) BuildQuery(ctx context.Context, op string, in *RecordsChoice) (first *record.Kind, q query.Request, leftOut []string, err error) {
+// BuildQuery converts a selection to a table query. It also returns the first selected kind and, if in.Loose is set, the invalid
+// filters that it ignored.
+func (v *Services) BuildQuery(ctx context.Context, op string, in *RecordsChoice) (first *record.Kind, q query.Request, ignored []string, err error) {
 	for _, name := range in.Kind {
 		kind, known := v.Kinds.Kind(name)
 		if !known {
-			return nil, q, nil, unknownKind(v, op, name)
+			return nil, q, nil, unknownKindError(v, op, name)
 		}
 		if first == nil {
 			first = kind
@@ -133,8 +134,8 @@ func (v *Services) BuildQuery(ctx context.Context, op string, in *RecordsChoice)
 	q.Filters, q.Ranges = map[string][]string{}, map[string][]query.Range{}
 	for _, filter := range in.Filter {
 		var err error
-		if id, of := strings.CutPrefix(filter, filterImport); of {
-			err = addImport(v, &q, id)
+		if id, of := strings.CutPrefix(filter, importFilterPrefix); of {
+			err = addImportFilter(v, &q, id)
 		} else {
 			err = addFilter(v, &q, first, filter, zone)
 		}
@@ -142,7 +143,7 @@ func (v *Services) BuildQuery(ctx context.Context, op string, in *RecordsChoice)
 			return nil, q, nil, err
 		}
 		if err != nil {
-			leftOut = append(leftOut, filter)
+			ignored = append(ignored, filter)
 		}
 	}
 	if len(q.Filters[query.FacetKind]) == 0 {
@@ -154,36 +155,35 @@ func (v *Services) BuildQuery(ctx context.Context, op string, in *RecordsChoice)
 		if err != nil {
 			return nil, q, nil, err
 		}
-		q.Only = amongBoth(found, q.Only)
+		q.Only = intersectIDs(found, q.Only)
 	}
-	return first, q, leftOut, nil
+	return first, q, ignored, nil
 }
 
-// filterImport begins the filter for what an import brought, or found here already.
-const filterImport = "import:"
+// importFilterPrefix starts the filter for the records that an import created or matched.
+const importFilterPrefix = "import:"
 
-func addImport(v *Services, q *query.Request, id string) error {
-	brought, err := v.Exchange.Brought(id)
+func addImportFilter(v *Services, q *query.Request, id string) error {
+	imported, err := v.Exchange.Brought(id)
 	if err == nil {
-		q.Only = amongBoth(brought, q.Only)
+		q.Only = intersectIDs(imported, q.Only)
 	}
 	return err
 }
 
-// importOf names the import that a list is filtered by, as one more thing that it can be filtered by.
-func importOf(v *Services, filters []string, total int, counts map[string][]FacetCount) {
+// addImportFacet adds the import by which a list is filtered to counts, so that clients show it like any other filter.
+func addImportFacet(v *Services, filters []string, total int, counts map[string][]FacetCount) {
 	for _, filter := range filters {
-		if id, of := strings.CutPrefix(filter, filterImport); of {
-			if brought, err := v.Exchange.Import(id); err == nil {
-				counts["import"] = []FacetCount{{Key: id, Label: brought.Name, Count: total}}
+		if id, of := strings.CutPrefix(filter, importFilterPrefix); of {
+			if imported, err := v.Exchange.Import(id); err == nil {
+				counts["import"] = []FacetCount{{Key: id, Label: imported.Name, Count: total}}
 			}
 		}
 	}
 }
 
-// groupsOf gives the keys of a field in the order in which people know them: its choices as the configuration has them, then all others by name, and nothing
-// last.
-func groupsOf(v *Services, kind, field string) []string {
+// orderedGroupKeys returns a field's values in display order: the configured choices, then the others by label, then the empty value.
+func orderedGroupKeys(v *Services, kind, field string) []string {
 	var keys []string
 	for _, choice := range v.Choices(kind, field) {
 		keys = append(keys, choice.Key)
@@ -200,7 +200,7 @@ func groupsOf(v *Services, kind, field string) []string {
 	return append(append(keys, others...), query.None)
 }
 
-func unknownKind(v *Services, op, name string) error {
+func unknownKindError(v *Services, op, name string) error {
 	names := make([]string, 0, len(v.Kinds))
 	for i := range v.Kinds {
 		names = append(names, v.Kinds[i].Name)
@@ -208,7 +208,7 @@ func unknownKind(v *Services, op, name string) error {
 	return fault.Newf(fault.Invalid, op, "There is no kind of record called %q. There are: %s.", name, strings.Join(names, ", "))
 }
 
-func offsetOf(op, cursor string) (int, error) {
+func parseCursor(op, cursor string) (int, error) {
 	if cursor == "" {
 		return 0, nil
 	}
@@ -219,9 +219,9 @@ func offsetOf(op, cursor string) (int, error) {
 	return offset, nil
 }
 
-// withValues adds the values of a record's fields to its row: of those named, or of all. Where none are asked for the record is not read, and one that went
-// away meanwhile has none.
-func withValues(v *Services, row Row, id record.ID, fields []string) (RecordRow, error) {
+// rowWithValues adds the values of the named fields, or of all fields, to a row. It does not read the record if no fields are
+// requested. A record that has disappeared gets no values.
+func rowWithValues(v *Services, row Row, id record.ID, fields []string) (RecordRow, error) {
 	full := RecordRow{Row: row, Values: map[string]any{}, Words: map[string]string{}}
 	if slices.Equal(fields, []string{query.None}) {
 		return full, nil
@@ -240,7 +240,7 @@ func withValues(v *Services, row Row, id record.ID, fields []string) (RecordRow,
 			continue
 		}
 		field := state.Fields[definition.Name]
-		view := v.field(kind.Name, definition, &field)
+		view := v.fieldView(kind.Name, definition, &field)
 		if members, set := view.Value.([]any); view.Value == nil || set && len(members) == 0 {
 			continue
 		}
@@ -260,13 +260,13 @@ func withValues(v *Services, row Row, id record.ID, fields []string) (RecordRow,
 	return full, nil
 }
 
-// shortDates are other words for the dates that every record has.
-var shortDates = map[string]string{"created": query.OrderCreated, "changed": query.OrderChanged}
+// dateAliases maps short names to the dates that every record has.
+var dateAliases = map[string]string{"created": query.OrderCreated, "changed": query.OrderChanged}
 
-// dateCalled gives the date that a word names in a table: "resolved" is resolved_at.
-func dateCalled(table *query.Table, word string) string {
+// resolveDateField expands the short name of a date field, such as "resolved" for resolved_at.
+func resolveDateField(table *query.Table, word string) string {
 	dates := table.Dates()
-	for _, name := range []string{shortDates[word], word + "_at", word + "_on"} {
+	for _, name := range []string{dateAliases[word], word + "_at", word + "_on"} {
 		if !slices.Contains(dates, word) && slices.Contains(dates, name) {
 			return name
 		}
@@ -274,8 +274,8 @@ func dateCalled(table *query.Table, word string) string {
 	return word
 }
 
-// orderCalled reads what a list is sorted by, with - before it for descending.
-func orderCalled(table *query.Table, sort string) (order string, descending bool) {
+// parseSort returns the table order for a sort parameter. A leading "-" means descending.
+func parseSort(table *query.Table, sort string) (order string, descending bool) {
 	order, descending = strings.CutPrefix(sort, "-")
 	if slices.Contains(table.Facets(), order) {
 		return order, descending
@@ -286,33 +286,33 @@ func orderCalled(table *query.Table, sort string) (order string, descending bool
 	if record.CallsTitle(order) {
 		return query.OrderTitle, descending
 	}
-	return dateCalled(table, order), descending
+	return resolveDateField(table, order), descending
 }
 
-// addFilter reads a filter such as "status:open", "assignee:me", "team:Network" or "due:..today".
+// addFilter parses a filter such as "status:open", "assignee:me", "team:Network" or "due:..today" and adds it to q.
 func addFilter(v *Services, q *query.Request, kind *record.Kind, filter string, zone *time.Location) error {
 	table := v.Tables.For(kind.Name)
-	facets, dates, figures := table.Facets(), table.Dates(), table.Figures()
+	facets, dates, numericFields := table.Facets(), table.Dates(), table.Figures()
 	name, word, separated := strings.Cut(filter, ":")
 	name, word = strings.TrimSpace(name), strings.TrimSpace(word)
-	if own := record.OwnPrefix + name; slices.Contains(slices.Concat(facets, dates, figures), own) {
+	if own := record.OwnPrefix + name; slices.Contains(slices.Concat(facets, dates, numericFields), own) {
 		name = own
 	}
-	date := dateCalled(table, name)
+	date := resolveDateField(table, name)
 	switch {
 	case separated && slices.Contains(facets, name):
 		keys, err := v.FacetKeys(kind, name, word)
 		q.Filters[name] = append(q.Filters[name], keys...)
 		return err
 	case separated && slices.Contains(dates, date):
-		span, err := spanOf(word, v.Now().In(zone), dayStart(kind, date, zone))
+		span, err := parseDateRange(word, v.Now().In(zone), dayStartFunc(kind, date, zone))
 		if err == nil {
 			q.Ranges[date] = append(q.Ranges[date], span)
 		}
 		return err
-	case separated && slices.Contains(figures, name):
+	case separated && slices.Contains(numericFields, name):
 		definition, _ := kind.Field(name)
-		span, err := figuresOf(word, definition.Type == record.TypeMoney)
+		span, err := parseNumberRange(word, definition.Type == record.TypeMoney)
 		if err == nil {
 			q.Ranges[name] = append(q.Ranges[name], span)
 		}
@@ -324,11 +324,12 @@ func addFilter(v *Services, q *query.Request, kind *record.Kind, filter string, 
 		"%q filters nothing. Write it as field:value; the fields of %s are %s.",
 		filter,
 		kind.Label,
-		strings.Join(slices.Concat(facets, dates, figures), ", "),
+		strings.Join(slices.Concat(facets, dates, numericFields), ", "),
 	)
 }
 
-// FacetKeys gives the keys of a facet that a word means: the key itself, or all that people call so; of states also those of a phase, such as open.
+// FacetKeys returns the facet keys that a filter value matches: by key, by label, or for states by phase, such as "open". It fails with
+// fault.Invalid if none match.
 func (v *Services) FacetKeys(kind *record.Kind, facet, word string) ([]string, error) {
 	definition, _ := kind.Field(facet)
 	if word == "me" && definition.Target == identity.Person {
@@ -363,8 +364,8 @@ func (v *Services) FacetKeys(kind *record.Kind, facet, word string) ([]string, e
 			labels = append(labels, choice.Label)
 		}
 	}
-	if numbers := "-" + strings.ToUpper(word) + "-"; len(keys) == 0 && facet == query.FacetSite && cameWithNumbers(v, numbers) {
-		return nil, fault.Newf(fault.Invalid, "api.keysOf", cameFromThere, word)
+	if numbers := "-" + strings.ToUpper(word) + "-"; len(keys) == 0 && facet == query.FacetSite && hasFormerNumber(v, numbers) {
+		return nil, fault.Newf(fault.Invalid, "api.keysOf", importedSiteHint, word)
 	}
 	if len(keys) == 0 && word != query.None {
 		return nil, fault.Newf(fault.Invalid, "api.keysOf", "No %s is called %q. There are: %s.", facet, word, Enumerate(labels))
@@ -372,15 +373,16 @@ func (v *Services) FacetKeys(kind *record.Kind, facet, word string) ([]string, e
 	return append(keys, word), nil
 }
 
-// namedMax is how many words a sentence lists.
-const namedMax = 12
+// maxEnumerated is the most words that Enumerate lists.
+const maxEnumerated = 12
 
+// Enumerate joins words with commas for a message, and shortens a long list to "… and 3 more".
 func Enumerate(words []string) string {
 	if len(words) == 0 {
 		return "none yet"
 	}
-	if len(words) > namedMax {
-		return strings.Join(words[:namedMax], ", ") + " and " + strconv.Itoa(len(words)-namedMax) + " more"
+	if len(words) > maxEnumerated {
+		return strings.Join(words[:maxEnumerated], ", ") + " and " + strconv.Itoa(len(words)-maxEnumerated) + " more"
 	}
 	return strings.Join(words, ", ")
 }

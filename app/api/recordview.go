@@ -17,13 +17,13 @@ import (
 	"holdfast/backend/service/automation"
 )
 
-// Ref names a record by id; nil for the zero id. A record that is not here (yet) is named by its id alone.
+// Ref returns a reference to a record, or nil for the zero id. For a record that is not on this device, only the id is set.
 func (v *Services) Ref(id record.ID) *Ref {
 	if id == (record.ID{}) {
 		return nil
 	}
 	row, ok := v.LookupRow(id)
-	if !ok && id == v.Actor.Person { // a database that was begun anew does not know them yet
+	if !ok && id == v.Actor.Person { // a rebuilt database may not have the actor's record yet
 		return &Ref{ID: id.String(), Title: v.Desk.NameOf(id), Kind: identity.Person}
 	}
 	if !ok {
@@ -32,7 +32,8 @@ func (v *Services) Ref(id record.ID) *Ref {
 	return &Ref{ID: id.String(), Title: row.Title, Number: cmp.Or(row.Number, row.Provisional), Kind: row.Kind}
 }
 
-// LookupRow gives what a record is called. An archived one is in no list, and keeps its name wherever others refer to it.
+// LookupRow returns a record's list row. An archived record is in no list, so it gets a minimal row that lets references still show its
+// name.
 func (v *Services) LookupRow(id record.ID) (query.Row, bool) {
 	if row, listed := v.Tables.Row(id); listed {
 		return row, true
@@ -50,8 +51,8 @@ func (v *Services) LookupRow(id record.ID) (query.Row, bool) {
 	}, true
 }
 
-// device names a device as its record does.
-func (v *Services) device(id record.DeviceID) NamedID {
+// deviceName returns a device's id with the name from its record.
+func (v *Services) deviceName(id record.DeviceID) NamedID {
 	name := ""
 	if row, ok := v.LookupRow(record.ID(id)); ok {
 		name = row.Title
@@ -59,7 +60,7 @@ func (v *Services) device(id record.DeviceID) NamedID {
 	return NamedID{ID: id.String(), Name: name}
 }
 
-// RecordView shows a record whole.
+// RecordView returns a record with all its fields except lists and the number.
 func (v *Services) RecordView(state *record.State) RecordView {
 	kind, known := v.Kinds.Kind(state.Kind)
 	if !known {
@@ -69,7 +70,7 @@ func (v *Services) RecordView(state *record.State) RecordView {
 		ID: state.ID.String(), Kind: state.Kind, Space: string(state.Space), Site: state.Space.Site(),
 		Provisional: v.Provisional(state), Title: state.Shown(kind.Title).AsText(), Archived: state.Archived, Pending: state.Pending,
 		CreatedAt: OriginTime(state.Created), CreatedBy: v.Ref(openedBy(state)), ChangedAt: state.LastChange(trait.SLALogFields...).Time(),
-		Fields: make([]FieldView, 0, len(kind.Fields)), DuplicateOf: []Ref{}, Newer: !known || v.holdsNewer(kind, state),
+		Fields: make([]FieldView, 0, len(kind.Fields)), DuplicateOf: []Ref{}, Newer: !known || v.needsNewerVersion(kind, state),
 		Sight: base64.RawURLEncoding.EncodeToString(v.Desk.Approvals().Sight(state)),
 	}
 	if number := state.Shown("number").AsText(); number != "" {
@@ -80,7 +81,7 @@ func (v *Services) RecordView(state *record.State) RecordView {
 			continue
 		}
 		field := state.Fields[definition.Name]
-		view.Fields = append(view.Fields, v.field(state.Kind, definition, &field))
+		view.Fields = append(view.Fields, v.fieldView(state.Kind, definition, &field))
 		for _, held := range field.Values {
 			if other := v.Ref(held.Duplicate); other != nil {
 				view.DuplicateOf = append(view.DuplicateOf, *other)
@@ -89,34 +90,34 @@ func (v *Services) RecordView(state *record.State) RecordView {
 	}
 	if contested := kind.Contested(state); len(contested) > 0 && contested[len(contested)-1].Name == record.FieldArchived {
 		field := state.Fields[record.FieldArchived]
-		view.Fields = append(view.Fields, v.field(state.Kind, contested[len(contested)-1], &field))
+		view.Fields = append(view.Fields, v.fieldView(state.Kind, contested[len(contested)-1], &field))
 	}
 	return view
 }
 
-// holdsNewer reports whether a record has fields that its kind has in newer versions only, or waits for a change that this version cannot make.
-func (v *Services) holdsNewer(kind *record.Kind, state *record.State) bool {
+// needsNewerVersion reports whether a record has fields or tentative edits that only a newer version of Holdfast understands.
+func (v *Services) needsNewerVersion(kind *record.Kind, state *record.State) bool {
 	for name := range state.Fields {
 		if _, defined := kind.Field(name); !defined && name != record.FieldArchived && !strings.HasPrefix(name, record.OwnPrefix) {
 			return true
 		}
 	}
-	return state.Pending > 0 && slices.ContainsFunc(v.Store.PendingOf(state.ID), v.newer)
+	return state.Pending > 0 && slices.ContainsFunc(v.Store.PendingOf(state.ID), v.isFromNewerVersion)
 }
 
-func (v *Services) field(kind string, definition record.Definition, field *record.Field) FieldView {
+func (v *Services) fieldView(kind string, definition record.Definition, field *record.Field) FieldView {
 	view := FieldView{
 		Name: definition.Name, Label: definition.Label, Type: string(definition.Type), Rule: string(definition.Rule),
-		Seen: editIDs(field.Seen()), Pending: field.Pending, Day: definition.Day, ReadOnly: v.derived(kind, definition), Conflicts: []Held{},
+		Seen: formatEditIDs(field.Seen()), Pending: field.Pending, Day: definition.Day, ReadOnly: v.isReadOnly(kind, definition), Conflicts: []Held{},
 	}
 	switch definition.Rule {
 	case record.RuleSet:
 		members := make([]any, 0, len(field.Elements))
 		words := make([]string, 0, len(field.Elements))
 		for _, element := range field.Elements {
-			members = append(members, plain(definition.Type, element.Value))
+			members = append(members, jsonValue(definition.Type, element.Value))
 			words = append(words, v.display(kind, definition, element.Value))
-			view.Seen = append(view.Seen, editIDs(element.Adds)...)
+			view.Seen = append(view.Seen, formatEditIDs(element.Adds)...)
 		}
 		view.Value, view.Display = members, strings.Join(words, ", ")
 	case record.RuleCounter:
@@ -127,20 +128,20 @@ func (v *Services) field(kind string, definition record.Definition, field *recor
 		}
 		shown := field.Values[0]
 		at := OriginTime(shown.Origin)
-		view.Value, view.Display = plain(definition.Type, shown.Value), v.display(kind, definition, shown.Value)
+		view.Value, view.Display = jsonValue(definition.Type, shown.Value), v.display(kind, definition, shown.Value)
 		view.By, view.At = v.Ref(shown.Author), &at
 		if definition.Type == record.TypeText && definition.Target != "" {
-			view.Names = v.called(definition.Target, shown.Value.AsText())
+			view.Names = v.refByTitle(definition.Target, shown.Value.AsText())
 		}
 		for _, other := range field.Conflicts() {
-			view.Conflicts = append(view.Conflicts, v.held(kind, definition, other))
+			view.Conflicts = append(view.Conflicts, v.concurrentValue(kind, definition, other))
 		}
 	}
 	return view
 }
 
-// called gives the record of a kind that a text names; nil where there is none, or several.
-func (v *Services) called(kind, title string) *Ref {
+// refByTitle returns the record of a kind with a title, or nil unless exactly one matches.
+func (v *Services) refByTitle(kind, title string) *Ref {
 	table := v.Tables.For(kind)
 	if table == nil || title == "" {
 		return nil
@@ -151,29 +152,31 @@ func (v *Services) called(kind, title string) *Ref {
 	return nil
 }
 
-func (v *Services) held(kind string, definition record.Definition, held record.Held) Held {
-	held.Origin = v.origin(held)
+func (v *Services) concurrentValue(kind string, definition record.Definition, held record.Held) Held {
+	held.Origin = v.resolveOrigin(held)
 	return Held{
-		Base: v.baseOf(definition, held),
-		Edit: held.Edit.String(), Value: plain(definition.Type, held.Value), Display: v.display(kind, definition, held.Value),
-		By: v.Ref(held.Author), At: OriginTime(held.Origin), Device: cmp.Or(v.device(held.Edit.Device).Name, held.Edit.Device.String()),
+		Base: v.baseText(definition, held),
+		Edit: held.Edit.String(), Value: jsonValue(definition.Type, held.Value), Display: v.display(kind, definition, held.Value),
+		By: v.Ref(held.Author), At: OriginTime(held.Origin), Device: cmp.Or(v.deviceName(held.Edit.Device).Name, held.Edit.Device.String()),
 	}
 }
 
-// origin says who brought a value and when. An edit that holds an archived record live is named there by its id alone.
-func (v *Services) origin(held record.Held) record.Origin {
+// resolveOrigin returns who wrote a value and when. An edit that keeps a concurrently archived record live is stored by its id alone,
+// so it is looked up.
+func (v *Services) resolveOrigin(held record.Held) record.Origin {
 	if held.At != 0 {
 		return held.Origin
 	}
 	edit, err := v.Store.Edit(held.Edit)
 	if err != nil || edit == nil {
-		return held.Origin // its step of the log is not kept any more
+		return held.Origin // the log entry is no longer retained
 	}
 	return record.Origin{Edit: held.Edit, Author: edit.Author, At: edit.Time}
 }
 
-// baseOf gives the text that the author of another one saw before; nil where the field is no text, or the edit is not kept any more.
-func (v *Services) baseOf(definition record.Definition, held record.Held) *string {
+// baseText returns the text that the author of a value started from. It returns nil if the field is not a text or the edit is no longer
+// retained.
+func (v *Services) baseText(definition record.Definition, held record.Held) *string {
 	if definition.Rule != record.RuleText {
 		return nil
 	}
@@ -190,7 +193,7 @@ func (v *Services) baseOf(definition record.Definition, held record.Held) *strin
 	return nil
 }
 
-// OriginTime is when something happened: as an import says, or when the edit took effect.
+// OriginTime returns the original time of imported data, and otherwise the time of the edit.
 func OriginTime(origin record.Origin) time.Time {
 	if origin.On != 0 {
 		return origin.On.Time()
@@ -198,10 +201,10 @@ func OriginTime(origin record.Origin) time.Time {
 	return origin.At.Time()
 }
 
-// derived tells fields that nobody sets by hand.
-func (v *Services) derived(kind string, definition record.Definition) bool {
+// isReadOnly reports whether the program maintains a field, so that users cannot set it.
+func (v *Services) isReadOnly(kind string, definition record.Definition) bool {
 	presenter := v.presenter(kind)
-	if presenter.MachineWritten || v.Kinds.Has(kind, trait.Clerical) { // they say what a tool or a node found
+	if presenter.MachineWritten || v.Kinds.Has(kind, trait.Clerical) { // these records hold what a tool or a node observed
 		return definition.Name != trait.FieldStatus && definition.Name != trait.FieldEnd
 	}
 	if v.Extensions.fieldHas(definition.Name, Computed) || slices.Contains(presenter.ComputedFields, definition.Name) {
@@ -224,8 +227,8 @@ func (v *Services) derived(kind string, definition record.Definition) bool {
 	return false
 }
 
-// plain gives a value as JSON has it.
-func plain(kind record.Type, value record.Value) any {
+// jsonValue converts a field value to its JSON form.
+func jsonValue(kind record.Type, value record.Value) any {
 	if len(value) == 0 {
 		return nil
 	}
@@ -239,13 +242,13 @@ func plain(kind record.Type, value record.Value) any {
 	case record.TypeInstant:
 		return value.AsInstant().Time().Format(time.RFC3339)
 	case record.TypeEntry, record.TypeLink:
-		return plainEntry(value)
+		return jsonEntry(value)
 	}
 	return value.AsText()
 }
 
-// plainEntry gives a named group of values, each as the JSON that its own form suggests.
-func plainEntry(value record.Value) map[string]any {
+// jsonEntry converts a structured value to a JSON object, inferring the type of each part.
+func jsonEntry(value record.Value) map[string]any {
 	group := map[string]any{}
 	for name, part := range value.AsNamed() {
 		switch {
@@ -262,7 +265,7 @@ func plainEntry(value record.Value) map[string]any {
 	return group
 }
 
-// display gives a value in words: the label of a choice, the title of a referred record.
+// display returns a value as text, such as the label of a choice or the title of a referenced record.
 func (v *Services) display(kind string, definition record.Definition, value record.Value) string {
 	if len(value) == 0 {
 		return ""
@@ -284,15 +287,15 @@ func (v *Services) display(kind string, definition record.Definition, value reco
 		if text, known := v.Extensions.describeEntry(v, definition.Name, value); known {
 			return text
 		}
-		return entryWords(value)
+		return describeEntry(value)
 	case record.TypeLink:
-		return v.linkWords(value)
+		return v.describeLink(value)
 	}
 	return v.Label(kind, definition.Name, value.AsText())
 }
 
-// entryWords says what an entry is about: a file's name, a site or an automation rule.
-func entryWords(value record.Value) string {
+// describeEntry returns the display text of an automation run, an attachment or a site move.
+func describeEntry(value record.Value) string {
 	if run := automation.ReadRun(record.ID{}, value); run.Done != (record.ID{}) || run.Trouble != "" {
 		return strings.TrimSpace(run.Label + ". " + run.Trouble)
 	}
@@ -300,10 +303,10 @@ func entryWords(value record.Value) string {
 	return cmp.Or(file.Name, sitemove.SiteIn(value))
 }
 
-// MoneyScale is how many of the smallest unit make one of the currency.
+// MoneyScale is the number of minor units, such as cents, in one unit of currency.
 const MoneyScale = 100
 
-func editIDs(ids []record.EditID) []string {
+func formatEditIDs(ids []record.EditID) []string {
 	texts := make([]string, 0, len(ids))
 	for _, id := range ids {
 		texts = append(texts, id.String())
@@ -312,14 +315,14 @@ func editIDs(ids []record.EditID) []string {
 	return texts
 }
 
-// openedBy gives who opened a record. Whoever brought it in from another tool did not: that was its caller, if anybody is known.
+// openedBy returns who opened a record. For an imported record that is not the importer but the requester, if known.
 func openedBy(state *record.State) record.ID {
 	facts := state.Fields[trait.FieldSource].Values
 	if len(facts) == 0 {
 		return state.Created.Author
 	}
-	tellsSteps := facts[0].Value.AsNamed()["steps"] != nil // a log names who opened each ticket, as a rule
-	if !tellsSteps || facts[0].Author == state.Created.Author {
+	hasEventLog := facts[0].Value.AsNamed()["steps"] != nil // an event log usually names who opened each ticket
+	if !hasEventLog || facts[0].Author == state.Created.Author {
 		return state.Shown(trait.FieldCaller).AsRef()
 	}
 	return state.Created.Author

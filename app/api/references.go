@@ -11,24 +11,25 @@ import (
 	"holdfast/backend/engine/workflow"
 )
 
-// withRecordIDs replaces the names of records among the values of a template or canned response by their ids. A name that does not mean
-// exactly one record stays, and is refused when it is saved.
-func withRecordIDs(v *Services, kind, file string, values map[string]any) {
+// resolveRecordIDs replaces record names in the values of a template or canned response with their ids. A name that does not match
+// exactly one record stays, and is rejected on saving.
+func resolveRecordIDs(v *Services, kind, file string, values map[string]any) {
 	for field, value := range values {
-		values[field] = recordID(v, kind, file, field, value)
+		values[field] = resolveRecordID(v, kind, file, field, value)
 	}
 }
 
-func recordID(v *Services, kind, file, field string, value any) any {
+// resolveRecordID returns the id of the record that value names, or value unchanged.
+func resolveRecordID(v *Services, kind, file, field string, value any) any {
 	name, _ := value.(string)
-	if id, found := v.referencedIn(kind, file, field, name); found {
+	if id, found := v.resolveReference(kind, file, field, name); found {
 		return id.String()
 	}
 	return value
 }
 
-// referencedIn gives the record that a configuration file names for a field.
-func (v *Services) referencedIn(kind, file, field, name string) (record.ID, bool) {
+// resolveReference returns the record that a configuration file names for a field, and whether exactly one matches.
+func (v *Services) resolveReference(kind, file, field, name string) (record.ID, bool) {
 	definition, known := v.Kinds.Kind(kind)
 	if !known {
 		return record.ID{}, false
@@ -47,8 +48,8 @@ func cannedResponses(v *Services, kind string) []ReadyReply {
 	for _, reply := range replies {
 		for i := range reply.Changes {
 			change := &reply.Changes[i]
-			change.Value = recordID(v, kind, reply.File, change.Field, change.Value)
-			withRecordIDs(v, kind, reply.File, change.With)
+			change.Value = resolveRecordID(v, kind, reply.File, change.Field, change.Value)
+			resolveRecordIDs(v, kind, reply.File, change.With)
 		}
 	}
 	return replies
@@ -58,7 +59,7 @@ func (v *Services) InPhase(state *record.State, phase workflow.Phase) bool {
 	return v.Desk.PhaseOf(state) == string(phase)
 }
 
-// Refs gives records as people know them.
+// Refs returns references to the records, skipping zero ids.
 func (v *Services) Refs(ids []record.ID) []Ref {
 	refs := []Ref{}
 	for _, id := range ids {
@@ -69,6 +70,7 @@ func (v *Services) Refs(ids []record.ID) []Ref {
 	return refs
 }
 
+// NumberOf returns a record's number, or its provisional number if it has none yet.
 func (v *Services) NumberOf(state *record.State) string {
 	return cmp.Or(state.Shown(trait.FieldNumber).AsText(), v.Provisional(state))
 }
@@ -79,8 +81,8 @@ func (v *Services) HasRecord(word string) bool {
 	if err != nil {
 		return false
 	}
-	_, there := v.Tables.Row(id)
-	return there
+	_, found := v.Tables.Row(id)
+	return found
 }
 
 func IDOrEmpty(id record.ID) string {

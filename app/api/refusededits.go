@@ -10,7 +10,7 @@ import (
 
 // EditMark separates the edits that this device has made so far from later ones.
 type EditMark struct {
-	After []string `json:"after" doc:"hand it to settle, which then reports the later edits that were refused"`
+	After []string `json:"after" doc:"pass it to settle, which then reports the later edits that were refused"`
 }
 
 // RefusedEdit is an edit of this device that the leader parked for review.
@@ -20,13 +20,13 @@ type RefusedEdit struct {
 	Reason  ReasonView `json:"reason"`
 }
 
-func (s syncRoutes) editMark(ctx context.Context, _ *struct{}) (*Body[EditMark], error) {
+func (s syncRoutes) getEditMark(ctx context.Context, _ *struct{}) (*Body[EditMark], error) {
 	v, err := s.Services("api.editMark")
 	if err != nil {
 		return nil, err
 	}
 	newest := map[record.Incarnation]record.EditID{}
-	note := func(id record.EditID) {
+	track := func(id record.EditID) {
 		if id.Device == v.Device && id.Sequence > newest[id.Incarnation].Sequence {
 			newest[id.Incarnation] = id
 		}
@@ -34,11 +34,11 @@ func (s syncRoutes) editMark(ctx context.Context, _ *struct{}) (*Body[EditMark],
 	// Tentative edits come first, so that one that is parked meanwhile is still found.
 	for _, space := range v.Store.Spaces() {
 		for _, edit := range v.Store.PendingAfter(space, store.PendingCursor{}, v.Store.PendingIn(space)) {
-			note(edit.ID)
+			track(edit.ID)
 		}
 	}
 	_, err = parkedViews(ctx, v, func(p store.ParkedEdit) bool {
-		note(p.Edit.ID)
+		track(p.Edit.ID)
 		return false
 	})
 	mark := EditMark{After: []string{}}
@@ -49,7 +49,7 @@ func (s syncRoutes) editMark(ctx context.Context, _ *struct{}) (*Body[EditMark],
 	return Respond(mark, err)
 }
 
-// refusedAfter gives the parked edits that the actor made on this device after a mark.
+// refusedAfter returns the parked edits that the actor made on this device after a mark.
 func refusedAfter(ctx context.Context, v *Services, mark *EditMark) ([]RefusedEdit, error) {
 	earlier := map[record.Incarnation]uint64{}
 	for _, text := range mark.After {
@@ -64,13 +64,13 @@ func refusedAfter(ctx context.Context, v *Services, mark *EditMark) ([]RefusedEd
 		if id := p.Edit.ID; id.Device != v.Device || p.Edit.Author != v.Actor.Person || id.Sequence <= earlier[id.Incarnation] {
 			return false
 		}
-		one := RefusedEdit{Edit: p.Edit.ID.String(), Reason: parkedView(v, p).Reason}
+		edit := RefusedEdit{Edit: p.Edit.ID.String(), Reason: parkedView(v, p).Reason}
 		for i := range p.Edit.Mutations {
-			if id := p.Edit.Mutations[i].Record.String(); !slices.Contains(one.Records, id) {
-				one.Records = append(one.Records, id)
+			if id := p.Edit.Mutations[i].Record.String(); !slices.Contains(edit.Records, id) {
+				edit.Records = append(edit.Records, id)
 			}
 		}
-		refused = append(refused, one)
+		refused = append(refused, edit)
 		return false
 	})
 	return refused, err

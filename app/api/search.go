@@ -23,14 +23,14 @@ type SearchHit struct {
 	Number      *string   `json:"number"`
 	Provisional string    `json:"provisional"`
 	Title       string    `json:"title"`
-	Formerly    []string  `json:"formerly,omitempty" doc:"other numbers that it is known by: in the tool that it comes from, or before it moved"`
-	Snippet     string    `json:"snippet" doc:"HTML: escaped text with <mark> around what was found"`
+	Formerly    []string  `json:"formerly,omitempty" doc:"its former numbers, from an import or from before a move"`
+	Snippet     string    `json:"snippet" doc:"escaped HTML with <mark> around the matches"`
 	Status      string    `json:"status,omitempty"`
 	ChangedAt   time.Time `json:"changedAt"`
 	Score       float64   `json:"score"`
 }
 
-// SearchResult are the best hits.
+// SearchResult holds the best hits.
 type SearchResult struct {
 	Hits []SearchHit `json:"hits"`
 	Took string      `json:"took"`
@@ -126,21 +126,21 @@ func searchHitView(v *Services, hit search.Hit, text string) (SearchHit, bool) {
 	return view, true
 }
 
-// snippetBytes is about how much text a snippet shows, and snippetBefore how much of it stands before what was found.
+// snippetBytes is the approximate length of a snippet, and snippetBefore is how much of it precedes the first match.
 const (
 	snippetBytes  = 160
 	snippetBefore = 40
 )
 
-// snippet cuts a text around the first place that a request finds, escapes it and marks what was found.
+// snippet returns an HTML excerpt of text around the first match of request, with the matches marked.
 func snippet(text, request string) string {
 	part := text
 	for from := range search.Places(text, request) {
-		part = text[wordAt(text, from-snippetBefore, from):]
+		part = text[nextWordStart(text, from-snippetBefore, from):]
 		break
 	}
 	if len(part) > snippetBytes {
-		end := runeAt(part, snippetBytes)
+		end := runeStart(part, snippetBytes)
 		if space := strings.LastIndexAny(part[:end], " \n"); space > snippetBytes/2 {
 			end = space
 		}
@@ -156,28 +156,29 @@ func snippet(text, request string) string {
 	return strings.Join(strings.Fields(out.String()), " ")
 }
 
-// wordAt gives where the first word begins behind a byte, or else a character, but at most upTo.
-func wordAt(text string, at, upTo int) int {
+// nextWordStart returns the offset of the first word that starts between at and upTo. If there is none, it returns the start of the
+// rune at offset at.
+func nextWordStart(text string, at, upTo int) int {
 	if at <= 0 {
 		return 0
 	}
-	at = runeAt(text, at)
+	at = runeStart(text, at)
 	if space := strings.IndexAny(text[at:upTo], " \n"); space >= 0 {
 		return at + space + 1
 	}
 	return at
 }
 
-// runeAt gives where the character begins that a byte belongs to.
-func runeAt(text string, at int) int {
+// runeStart returns the offset of the rune that contains the byte at offset at.
+func runeStart(text string, at int) int {
 	for at > 0 && at < len(text) && !utf8.RuneStart(text[at]) {
 		at--
 	}
 	return at
 }
 
-// textsOf gives what a person typed into an edit, by field.
-func textsOf(v *Services, edit *record.Edit) []TypedText {
+// typedTexts returns the texts that the user typed in an edit, with their fields.
+func typedTexts(v *Services, edit *record.Edit) []TypedText {
 	texts := []TypedText{}
 	add := func(kind *record.Kind, field string, value record.Value) {
 		text := cmp.Or(value.AsText(), value.AsNamed()["text"].AsText())
@@ -189,7 +190,7 @@ func textsOf(v *Services, edit *record.Edit) []TypedText {
 	}
 	for i := range edit.Mutations {
 		m := &edit.Mutations[i]
-		if kind := v.kindIn(edit, m); kind != nil {
+		if kind := v.mutationKind(edit, m); kind != nil {
 			add(kind, m.Field, m.Value)
 			for _, pair := range m.With {
 				add(kind, pair.Field, pair.Value)
@@ -199,9 +200,9 @@ func textsOf(v *Services, edit *record.Edit) []TypedText {
 	return texts
 }
 
-// kindIn gives the kind of the record that a mutation is about; of a record that is not here, the one that the edit makes it, or else the first one with such a
-// field.
-func (v *Services) kindIn(edit *record.Edit, m *record.Mutation) *record.Kind {
+// mutationKind returns the kind of a mutation's record. If the record is not on this device, it uses the kind that the edit creates, or
+// else the first kind with the mutation's field.
+func (v *Services) mutationKind(edit *record.Edit, m *record.Mutation) *record.Kind {
 	name := ""
 	if row, here := v.Tables.Row(m.Record); here {
 		name = row.Kind

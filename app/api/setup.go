@@ -9,21 +9,21 @@ import (
 
 // Setup says whether this device has a site, and which.
 type Setup struct {
-	Ready      bool      `json:"ready" doc:"false: show the first run"`
-	Version    string    `json:"version"`
-	DataFolder string    `json:"dataFolder"`
-	Zone       string    `json:"zone" doc:"the IANA time zone in which times are shown and read: the site's, or else this computer's"`
-	Person     *Ref      `json:"person,omitempty"`
-	Site       *SiteName `json:"site,omitempty"`
-	Locked     string    `json:"locked,omitempty" enum:"passphrase_missing,passphrase_wrong,keyring_missing,keyring_changed" doc:"why the data folder is shut; see /setup/unlock"`
-	Wiped      string    `json:"wiped,omitempty" doc:"that the data of this device was removed, and on whose word"`
-	Recovery   string    `json:"recovery,omitempty" doc:"the recovery code of a folder that was just encrypted; shown this once"`
-	Unwritten  bool      `json:"unwritten,omitempty" doc:"secrets were made here with keep=true that nobody has said to have written down: see /setup/secrets"`
+	Ready              bool      `json:"ready" doc:"false: show the first run"`
+	Version            string    `json:"version"`
+	DataFolder         string    `json:"dataFolder"`
+	Zone               string    `json:"zone" doc:"the IANA time zone in which times are shown and read: the site's, or else this computer's"`
+	Person             *Ref      `json:"person,omitempty"`
+	Site               *SiteName `json:"site,omitempty"`
+	Locked             string    `json:"locked,omitempty" enum:"passphrase_missing,passphrase_wrong,keyring_missing,keyring_changed" doc:"why the data folder is locked; see /setup/unlock"`
+	Wiped              string    `json:"wiped,omitempty" doc:"says that this device's data was erased, and on whose order"`
+	Recovery           string    `json:"recovery,omitempty" doc:"the recovery code of a folder that was just encrypted; shown this once"`
+	UnconfirmedSecrets bool      `json:"unwritten,omitempty" doc:"secrets created with keep=true are not yet confirmed as written down; see /setup/secrets"`
 }
 
-// Secrets are to be written down by a person. They are kept in the data folder until somebody says that they are.
+// Secrets holds the recovery secrets that the user must write down. They stay in the data folder until the user confirms that.
 type Secrets struct {
-	RecoveryKey  string `json:"recoveryKey,omitempty" doc:"begins the cluster anew when its nodes are lost"`
+	RecoveryKey  string `json:"recoveryKey,omitempty" doc:"recovers the cluster when its nodes are lost"`
 	RecoveryCode string `json:"recoveryCode,omitempty" doc:"opens the encrypted data folder"`
 }
 
@@ -38,21 +38,21 @@ type firstSiteInput struct {
 	Keep bool `query:"keep" doc:"make the recovery key, too, and keep it and the recovery code until they are written down: see /setup/secrets"`
 	Body struct {
 		Name    string `json:"name"`
-		Code    string `json:"code" doc:"two to six capital letters or digits, a letter first; stands in ticket numbers"`
+		Code    string `json:"code" doc:"two to six capital letters or digits, starting with a letter; used in ticket numbers"`
 		Person  string `json:"person"`
 		Device  string `json:"device,omitempty" doc:"what this device is called; the computer's name when left out"`
 		Starter bool   `json:"starter,omitempty"`
 		Sample  bool   `json:"sample,omitempty"`
-		Tickets int    `json:"tickets,omitempty" minimum:"0" maximum:"1000000" doc:"the sample organisation with three sites, and so many tickets in three years"`
-		Seed    uint32 `json:"seed,omitempty" doc:"the same one makes the same tickets"`
+		Tickets int    `json:"tickets,omitempty" minimum:"0" maximum:"1000000" doc:"generate the sample organisation with three sites and this many tickets over three years"`
+		Seed    uint32 `json:"seed,omitempty" doc:"the random seed; the same seed generates the same tickets"`
 		Encrypt bool   `json:"encrypt,omitempty" doc:"encrypt the data folder with passphrase, the keyring or HOLDFAST_PASSPHRASE"`
 		Zone    string `json:"zone,omitempty" doc:"the site's IANA time zone, such as Pacific/Auckland; this computer's when left out"`
 		// BerlinCalendar gives scripts the calendar with which sites of earlier releases began.
 		BerlinCalendar bool `json:"berlinCalendar,omitempty" doc:"begin with Berlin office hours and German holidays"`
-		// Passphrase is asked for at each start.
+		// Passphrase is required at every start.
 		Passphrase string `json:"passphrase,omitempty" doc:"opens the encrypted data folder, in place of keyring and HOLDFAST_PASSPHRASE; 12 characters at least"`
-		// Language is of what the site begins with; people read the interface in their own.
-		Language string `json:"language,omitempty" enum:"en,de" doc:"in which the configuration, the starter pack and the sample organisation are written; English when left out"`
+		// Language applies to the site's initial content. Each user chooses the interface language separately.
+		Language string `json:"language,omitempty" enum:"en,de" doc:"the language of the configuration, the starter pack and the sample organisation; defaults to English"`
 	}
 }
 
@@ -64,31 +64,31 @@ type joinInput struct {
 		Device     string `json:"device,omitempty"`
 		Encrypt    bool   `json:"encrypt,omitempty" doc:"encrypt the data folder with passphrase, the keyring or HOLDFAST_PASSPHRASE"`
 		Passphrase string `json:"passphrase,omitempty" doc:"opens the encrypted data folder, in place of keyring and HOLDFAST_PASSPHRASE; 12 characters at least"`
-		New        *bool  `json:"new,omitempty" doc:"false: it fails, with the invite unused, where somebody has a name like theirs"`
+		New        *bool  `json:"new,omitempty" doc:"if false, fail without using the invite when a person with a similar name exists"`
 	}
 }
 
 type unlockInput struct {
 	Body struct {
-		Passphrase   string `json:"passphrase,omitempty" doc:"the folder's; beside recoveryCode, its new one"`
+		Passphrase   string `json:"passphrase,omitempty" doc:"the folder's passphrase; together with recoveryCode, its new passphrase"`
 		RecoveryCode string `json:"recoveryCode,omitempty" doc:"when nothing else opens the folder"`
 	}
 }
 
 func (s deviceRoutes) registerSetup(router huma.API) {
-	Handle(router, http.MethodGet, "/setup", "setup", "Whether this device has a site", s.setup)
-	Handle(router, http.MethodPost, "/setup/site", "found-site", "Start a new site", s.found)
-	Handle(router, http.MethodPost, "/setup/join", "join-site", "Join a site with an invite", s.join)
+	Handle(router, http.MethodGet, "/setup", "setup", "Whether this device has a site", s.getSetup)
+	Handle(router, http.MethodPost, "/setup/site", "found-site", "Start a new site", s.createSite)
+	Handle(router, http.MethodPost, "/setup/join", "join-site", "Join a site with an invite", s.joinSite)
 	Handle(router, http.MethodPost, "/setup/unlock", "unlock", "Open the encrypted data folder; without a body's fields, ask the keyring again", s.unlock)
-	Handle(router, http.MethodGet, "/setup/secrets", "unwritten-secrets", "The secrets that nobody has said to have written down", s.unwritten)
-	Handle(router, http.MethodPost, "/setup/secrets/written", "secrets-written", "Say that the secrets are written down: they are forgotten here", s.written)
+	Handle(router, http.MethodGet, "/setup/secrets", "unwritten-secrets", "The secrets that nobody has said to have written down", s.getUnconfirmedSecrets)
+	Handle(router, http.MethodPost, "/setup/secrets/written", "secrets-written", "Say that the secrets are written down: they are forgotten here", s.confirmSecrets)
 }
 
-func (s deviceRoutes) setup(_ context.Context, _ *None) (*Body[Setup], error) {
-	return Respond(s.setupNow())
+func (s deviceRoutes) getSetup(_ context.Context, _ *None) (*Body[Setup], error) {
+	return Respond(s.currentSetup())
 }
 
-func (s deviceRoutes) setupNow() (Setup, error) {
+func (s deviceRoutes) currentSetup() (Setup, error) {
 	setup := Setup{Version: s.program.Version(), DataFolder: s.program.DataFolder(), Wiped: s.program.Wiped(), Locked: string(s.program.Locked())}
 	setup.Zone = s.program.ComputerZone().String()
 	if v := s.program.Services(); v != nil {
@@ -99,20 +99,20 @@ func (s deviceRoutes) setupNow() (Setup, error) {
 		}
 	}
 	secrets, err := s.program.Unwritten()
-	setup.Unwritten = !secrets.None()
+	setup.UnconfirmedSecrets = !secrets.None()
 	return setup, err
 }
 
-func (s deviceRoutes) unwritten(context.Context, *None) (*Body[Secrets], error) {
-	kept, err := s.program.Unwritten()
-	return Respond(Secrets(kept), err)
+func (s deviceRoutes) getUnconfirmedSecrets(context.Context, *None) (*Body[Secrets], error) {
+	secrets, err := s.program.Unwritten()
+	return Respond(Secrets(secrets), err)
 }
 
-func (s deviceRoutes) written(context.Context, *None) (*Body[nothing], error) {
+func (s deviceRoutes) confirmSecrets(context.Context, *None) (*Body[nothing], error) {
 	return Respond(nothing{}, s.program.Drafts().Written())
 }
 
-func (s deviceRoutes) found(ctx context.Context, in *firstSiteInput) (*Body[Setup], error) {
+func (s deviceRoutes) createSite(ctx context.Context, in *firstSiteInput) (*Body[Setup], error) {
 	recovery, err := s.program.Found(ctx, FirstSite{
 		Name: in.Body.Name, Code: in.Body.Code, Person: in.Body.Person, Device: in.Body.Device, Starter: in.Body.Starter, Sample: in.Body.Sample,
 		Tickets: in.Body.Tickets, Seed: in.Body.Seed, Zone: in.Body.Zone, BerlinCalendar: in.Body.BerlinCalendar,
@@ -121,23 +121,23 @@ func (s deviceRoutes) found(ctx context.Context, in *firstSiteInput) (*Body[Setu
 	if err != nil {
 		return nil, err
 	}
-	return s.settled(recovery)
+	return s.setupResponse(recovery)
 }
 
 func (s deviceRoutes) unlock(ctx context.Context, in *unlockInput) (*Body[Setup], error) {
 	if err := s.program.Unlock(ctx, Unlocking(in.Body)); err != nil {
 		return nil, err
 	}
-	return Respond(s.setupNow())
+	return Respond(s.currentSetup())
 }
 
-func (s deviceRoutes) settled(recovery string) (*Body[Setup], error) {
-	setup, err := s.setupNow()
+func (s deviceRoutes) setupResponse(recovery string) (*Body[Setup], error) {
+	setup, err := s.currentSetup()
 	setup.Recovery = recovery
 	return Respond(setup, err)
 }
 
-func (s deviceRoutes) join(ctx context.Context, in *joinInput) (*Body[Setup], error) {
+func (s deviceRoutes) joinSite(ctx context.Context, in *joinInput) (*Body[Setup], error) {
 	recovery, err := s.program.Join(ctx, Joining{
 		Invite: in.Body.Invite, Person: in.Body.Person, Device: in.Body.Device, Encrypt: in.Body.Encrypt, Passphrase: in.Body.Passphrase, Keep: in.Keep,
 		AskAlike: in.Body.New != nil && !*in.Body.New,
@@ -145,5 +145,5 @@ func (s deviceRoutes) join(ctx context.Context, in *joinInput) (*Body[Setup], er
 	if err != nil {
 		return nil, err
 	}
-	return s.settled(recovery)
+	return s.setupResponse(recovery)
 }

@@ -5,7 +5,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// SiteByCode gives the record of a site by its code; nil where there is none here.
+// SiteByCode returns the site with a code, or nil if it is not on this device.
 func (v *Services) SiteByCode(code string) (*record.State, error) {
 	for _, id := range v.Tables.For(identity.Site).Having(nil) {
 		state, err := v.Store.View(id)

@@ -12,35 +12,35 @@ import (
 	"holdfast/sync/generation"
 )
 
-// upToDate is the state in which a peer has all that this device has.
+// upToDate is the sync state in which a peer has everything that this device has.
 const upToDate = "up_to_date"
 
-// SyncStatus says how sharing goes, in words for people and figures for scripts.
+// SyncStatus reports the state of synchronisation, as text for users and as numbers for scripts.
 type SyncStatus struct {
 	State      string        `json:"state" enum:"up_to_date,sharing,waiting,cut_off,paused"`
 	Since      *time.Time    `json:"since"`
 	Sentence   string        `json:"sentence"`
-	Waiting    int           `json:"waiting" doc:"changes that are not agreed yet"`
-	Decisions  int           `json:"decisions" doc:"conflicts and parked changes that wait for a person"`
-	ShutOut    bool          `json:"shutOut,omitempty" doc:"an administrator shut this device out: nobody shares with it any more"`
+	Waiting    int           `json:"waiting" doc:"the number of tentative edits"`
+	Decisions  int           `json:"decisions" doc:"the number of conflicts and parked edits that need a decision"`
+	ShutOut    bool          `json:"shutOut,omitempty" doc:"an administrator revoked this device, so it no longer syncs"`
 	Inactive   bool          `json:"inactive,omitempty" doc:"this device's person is inactive, so it no longer syncs"`
-	LeftBehind bool          `json:"leftBehind,omitempty" doc:"the site was begun anew without this node, which decides nothing any more"`
-	Embedded   bool          `json:"embedded" doc:"this device is a site of its own and shares with nobody yet"`
+	LeftBehind bool          `json:"leftBehind,omitempty" doc:"the cluster was recovered without this node, so it no longer votes"`
+	Embedded   bool          `json:"embedded" doc:"this device runs a site alone and has no peers yet"`
 	Cluster    NamedID       `json:"cluster"`
 	Device     DeviceSelf    `json:"device"`
 	Spaces     []SpaceStatus `json:"spaces"`
 	Peers      []Peer        `json:"peers"`
 	Clock      ClockStatus   `json:"clock"`
-	Arriving   *Arriving     `json:"arriving,omitempty" doc:"the first sync of this device, while it goes on"`
-	Notices    []Check       `json:"notices,omitempty" doc:"what happened to this device's data that its person should know at once"`
+	Arriving   *Arriving     `json:"arriving,omitempty" doc:"the progress of this device's first sync, while it runs"`
+	Notices    []Check       `json:"notices,omitempty" doc:"urgent notices about this device's data"`
 }
 
-// Arriving is how far a first sync is.
+// InitialSyncProgress is the progress of a device's first sync.
 type Arriving struct {
-	Records     int `json:"records" doc:"how many are here; when all are, their history follows"`
+	Records     int `json:"records" doc:"the number of records received; their history follows afterwards"`
 	Of          int `json:"of"`
-	PerSecond   int `json:"perSecond" doc:"over the last seconds; 0: not known yet"`
-	SecondsLeft int `json:"secondsLeft" doc:"until all records are here; 0: not known yet, or they are"`
+	PerSecond   int `json:"perSecond" doc:"the recent rate; 0 if unknown"`
+	SecondsLeft int `json:"secondsLeft" doc:"until all records are received; 0 if unknown or complete"`
 }
 
 // DeviceSelf is this device.
@@ -50,7 +50,7 @@ type DeviceSelf struct {
 	Site   string `json:"site"`
 }
 
-// SpaceStatus is how far this device is in one space.
+// SpaceStatus is this device's sync position in one space.
 type SpaceStatus struct {
 	Space      string `json:"space"`
 	Generation string `json:"generation"`
@@ -59,7 +59,7 @@ type SpaceStatus struct {
 	Pending    int    `json:"pending"`
 }
 
-// Peer is another device that this one shares with.
+// Peer is a device with which this one syncs.
 type Peer struct {
 	Device       string     `json:"device"`
 	Name         string     `json:"name"`
@@ -72,30 +72,31 @@ type Peer struct {
 	Error        *Trouble   `json:"error,omitempty"`
 }
 
-// Trouble is what went wrong with a peer, in a sentence.
+// SyncError is an error code with a message for users.
 type Trouble struct {
 	Code     string `json:"code"`
 	Sentence string `json:"sentence"`
 }
 
-// ClockStatus tells whether this device's clock looks right.
+// ClockStatus reports whether this device's clock seems wrong.
 type ClockStatus struct {
 	Suspicious bool   `json:"suspicious"`
 	Sentence   string `json:"sentence,omitempty"`
 }
 
-// Members are the voters of the group that agrees on the order of changes.
+// Members lists the nodes of the Raft cluster.
 type Members struct {
 	Members []Member `json:"members"`
 	Warning string   `json:"warning,omitempty"`
-	// Starting is so for a moment after each start.
-	Starting bool `json:"starting,omitempty" doc:"this node has just been started and does not know yet who leads"`
-	Seen     bool `json:"seen,omitempty" doc:"this device takes no part in agreeing: it tells of the nodes what it has seen of them itself"`
-	// Outside is so on a node that was taken out, left behind by a recovery, or is looked for elsewhere. The other nodes may be well.
-	Outside string `json:"outside,omitempty" doc:"why this node takes no part in agreeing, and what to do about it"`
+	// Starting is true for a short time after each start.
+	Starting bool `json:"starting,omitempty" doc:"this node has just started and does not know the leader yet"`
+	Seen     bool `json:"seen,omitempty" doc:"this device is not in the Raft cluster and reports only what it has observed"`
+	// Outside is set on a node that was removed, was left behind by a recovery, or is expected at another address. The other nodes may
+	// be healthy.
+	Outside string `json:"outside,omitempty" doc:"why this node is not part of the Raft cluster, and what to do about it"`
 }
 
-// Member is one node of the group.
+// Member is one node of the Raft cluster.
 type Member struct {
 	ID      string `json:"id"`
 	Name    string `json:"name"`
@@ -103,11 +104,11 @@ type Member struct {
 	Voter   bool   `json:"voter"`
 	Leader  bool   `json:"leader"`
 	Healthy bool   `json:"healthy"`
-	Unknown bool   `json:"unknown,omitempty" doc:"whether it answers this device cannot tell; on a node, the leader knows"`
+	Unknown bool   `json:"unknown,omitempty" doc:"this device cannot tell whether the node is reachable; the leader can"`
 	Lag     string `json:"lag"`
 }
 
-// InviteWish says whom an invite is for.
+// InviteRequest describes the device to invite.
 type InviteWish struct {
 	Role   string `json:"role" enum:"desktop,node"`
 	Site   string `json:"site,omitempty"`
@@ -117,8 +118,8 @@ type InviteWish struct {
 
 // Invite lets one device join.
 type Invite struct {
-	ID        string     `json:"id" doc:"to take it back"`
-	Person    *Ref       `json:"person,omitempty" doc:"for whom it is"`
+	ID        string     `json:"id" doc:"used to withdraw the invite"`
+	Person    *Ref       `json:"person,omitempty" doc:"the invited person"`
 	Text      string     `json:"text,omitempty" doc:"shown once"`
 	QRPNG     string     `json:"qrPng,omitempty" doc:"the same as a PNG picture, base64"`
 	Role      string     `json:"role"`
@@ -132,7 +133,7 @@ type RecoveryKey struct {
 	Key string `json:"key" doc:"shown once and kept nowhere"`
 }
 
-// Invites are the invites that can still be used, and used ones; none that were taken back.
+// Invites lists valid and used invites, but not withdrawn ones.
 type Invites struct {
 	Invites []Invite `json:"invites"`
 }
@@ -141,28 +142,28 @@ func (s syncRoutes) registerSync(router huma.API) {
 	Handle(router, http.MethodGet, "/sync", "sync-status", "How sharing goes", s.syncStatus)
 	Handle(router, http.MethodPost, "/sync/pause", "sync-pause", "Work offline: share nothing until resumed", s.syncPause)
 	Handle(router, http.MethodPost, "/sync/resume", "sync-resume", "Share again", s.syncResume)
-	Handle(router, http.MethodGet, "/sync/waiting", "sync-waiting", "Changes that are not agreed yet", s.waiting)
+	Handle(router, http.MethodGet, "/sync/waiting", "sync-waiting", "Changes that are not agreed yet", s.listPendingEdits)
 	Handle(
 		router,
 		http.MethodPost,
 		"/sync/give-up",
 		"give-up-changes",
 		"Give up changes that wait for a record which is gone, or that are parked because of one",
-		s.giveUp,
+		s.discardEdits,
 	)
-	Handle(router, http.MethodPost, "/sync/retry", "retry-change", "Make a change that could not be applied anew, against the record as it is now", s.retry)
-	Handle(router, http.MethodGet, "/sync/members", "sync-members", "Nodes that agree on the order of changes", s.members)
-	Handle(router, http.MethodPost, "/sync/members/{id}/promote", "promote-member", "Give a node a vote", s.promote)
-	Handle(router, http.MethodPost, "/sync/members/{id}/remove", "remove-member", "Take a node out of the group", s.remove)
-	Handle(router, http.MethodGet, "/sync/renumbered", "sync-renumbered", "Records that had other numbers before the cluster was recovered", s.renumbered)
-	Handle(router, http.MethodGet, "/sync/care", "sync-care", "What makes the cluster recoverable, and what needs a person", s.care)
+	Handle(router, http.MethodPost, "/sync/retry", "retry-change", "Make a change that could not be applied anew, against the record as it is now", s.retryEdit)
+	Handle(router, http.MethodGet, "/sync/members", "sync-members", "Nodes that agree on the order of changes", s.listMembers)
+	Handle(router, http.MethodPost, "/sync/members/{id}/promote", "promote-member", "Give a node a vote", s.promoteMember)
+	Handle(router, http.MethodPost, "/sync/members/{id}/remove", "remove-member", "Take a node out of the group", s.removeMember)
+	Handle(router, http.MethodGet, "/sync/renumbered", "sync-renumbered", "Records that had other numbers before the cluster was recovered", s.listRenumbered)
+	Handle(router, http.MethodGet, "/sync/care", "sync-care", "What makes the cluster recoverable, and what needs a person", s.getClusterHealth)
 	Handle(
 		router,
 		http.MethodPost,
 		"/sync/backup",
 		"make-backup",
 		"Write everything that this device holds into an encrypted file, and prove it by restoring it",
-		s.backup,
+		s.createBackup,
 	)
 	Handle(
 		router,
@@ -170,10 +171,10 @@ func (s syncRoutes) registerSync(router huma.API) {
 		"/sync/recovery-key",
 		"make-recovery-key",
 		"Make the key with which the cluster is recovered; the one before is void",
-		s.recoveryKey,
+		s.createRecoveryKey,
 	)
-	Handle(router, http.MethodPost, "/sync/invites", "create-invite", "Invite a device", s.invite)
-	Handle(router, http.MethodGet, "/sync/invites", "list-invites", "Invites and whether they were used", s.invites)
+	Handle(router, http.MethodPost, "/sync/invites", "create-invite", "Invite a device", s.createInvite)
+	Handle(router, http.MethodGet, "/sync/invites", "list-invites", "Invites and whether they were used", s.listInvites)
 	Handle(router, http.MethodPost, "/sync/invites/{id}/withdraw", "withdraw-invite", "Take back an invite that nobody has used", s.withdrawInvite)
 }
 
@@ -185,12 +186,12 @@ func (s syncRoutes) syncStatus(ctx context.Context, _ *None) (*Body[SyncStatus],
 	return Respond(syncStatusView(ctx, v))
 }
 
-// syncStatusView completes what the syncer says with what the store and the tables know.
+// syncStatusView completes the sync layer's status with data from the store and the tables.
 func syncStatusView(ctx context.Context, v *Services) (SyncStatus, error) {
 	status := v.Sync.Status()
 	status.Waiting = v.Store.PendingCount()
 	status.Device.Person, status.Device.Site = v.Ref(v.Actor.Person), v.Actor.Site
-	if known := v.device(v.Device); known.Name != "" { // one that was just restored has no record yet
+	if known := v.deviceName(v.Device); known.Name != "" { // a device that was just restored has no record yet
 		status.Device.NamedID = known
 	}
 	health := v.Store.Health()
@@ -198,28 +199,30 @@ func syncStatusView(ctx context.Context, v *Services) (SyncStatus, error) {
 		status.Clock = ClockStatus{true, health.ClockSuspicion}
 	}
 	if health.Decayed {
-		status.Notices = append(status.Notices, decayed)
+		status.Notices = append(status.Notices, corruptionCheck)
 	}
-	lacks := slices.ContainsFunc(status.Notices, func(notice Check) bool { return notice.Name == "incomplete" }) // then it does not come back by itself
-	if health.Rebuilt != "" && !lacks {
-		status.Notices = append(status.Notices, Check{Name: "rebuilt", Sentence: setAside(health.Rebuilt), About: health.Rebuilt})
+	// incomplete data is not restored automatically
+	incomplete := slices.ContainsFunc(status.Notices, func(notice Check) bool { return notice.Name == "incomplete" })
+	if health.Rebuilt != "" && !incomplete {
+		status.Notices = append(status.Notices, Check{Name: "rebuilt", Sentence: rebuiltMessage(health.Rebuilt), About: health.Rebuilt})
 	}
 	status.Spaces = []SpaceStatus{}
 	for _, f := range v.Store.Frontiers() {
 		status.Spaces = append(status.Spaces, SpaceStatus{
 			Space: string(
 				f.Space,
-			), Generation: generation.Name(f.Generation), Commit: number(f.Commit), Digest: f.Digest.String(), Pending: v.Store.PendingIn(f.Space),
+			), Generation: generation.Name(f.Generation), Commit: formatUint(f.Commit), Digest: f.Digest.String(), Pending: v.Store.PendingIn(f.Space),
 		})
 	}
 	decisions, err := countDecisions(ctx, v)
 	status.Decisions = decisions
-	status.Sentence = withDecisions(status.State, status.Sentence, decisions)
+	status.Sentence = appendDecisionCount(status.State, status.Sentence, decisions)
 	return status, err
 }
 
-// withDecisions says in one sentence how sharing stands and what waits for a person: being up to date does not mean that nothing is left to do.
-func withDecisions(state, sentence string, decisions int) string {
+// appendDecisionCount adds the number of open decisions to the sync message, since a device that is up to date can still have
+// conflicts.
+func appendDecisionCount(state, sentence string, decisions int) string {
 	if decisions == 0 {
 		return sentence
 	}
@@ -232,7 +235,8 @@ func withDecisions(state, sentence string, decisions int) string {
 	return fmt.Sprintf("%s %d things need your decision.", sentence, decisions)
 }
 
-// countDecisions counts what the review shows: a record whose title and text are both in conflict counts twice.
+// countDecisions counts the conflicting fields and parked edits that the actor can review. A record with two conflicting fields counts
+// twice.
 func countDecisions(ctx context.Context, v *Services) (int, error) {
 	conflicts, err := conflictedFields(ctx, v)
 	if err != nil {
@@ -244,23 +248,23 @@ func countDecisions(ctx context.Context, v *Services) (int, error) {
 
 type backupInput struct {
 	Body struct {
-		File string `json:"file" doc:"a whole path on this computer; the file must not exist"`
+		File string `json:"file" doc:"an absolute path on this computer; the file must not exist"`
 	}
 }
 
-// Backup is a file that was proven to restore everything that this device held.
+// Backup describes a backup file that was verified by restoring it.
 type Backup struct {
 	File    string    `json:"file"`
 	At      time.Time `json:"at"`
 	Bytes   int64     `json:"bytes"`
 	Files   int       `json:"files" doc:"attached files in it"`
-	Waiting int       `json:"waiting" doc:"changes in it that were not agreed yet"`
+	Waiting int       `json:"waiting" doc:"the number of tentative edits in it"`
 	Spaces  int       `json:"spaces"`
 
 	DamagedFiles int `json:"damagedFiles,omitempty" doc:"attachments that are left out because this device's copy is damaged"`
 }
 
-func (s syncRoutes) backup(ctx context.Context, in *backupInput) (*Body[Backup], error) {
+func (s syncRoutes) createBackup(ctx context.Context, in *backupInput) (*Body[Backup], error) {
 	v, err := s.Services("api.backup")
 	if err != nil {
 		return nil, err
@@ -272,7 +276,7 @@ type recoveryKeyInput struct {
 	Keep bool `query:"keep" doc:"keep it until it is written down: see /setup/secrets"`
 }
 
-func (s syncRoutes) recoveryKey(ctx context.Context, in *recoveryKeyInput) (*Body[RecoveryKey], error) {
+func (s syncRoutes) createRecoveryKey(ctx context.Context, in *recoveryKeyInput) (*Body[RecoveryKey], error) {
 	v, err := s.Services("api.recoveryKey")
 	if err != nil {
 		return nil, err
@@ -300,7 +304,7 @@ func (s syncRoutes) switchSync(ctx context.Context, op string, act func(Sync) er
 	return Respond(syncStatusView(ctx, v))
 }
 
-func (s syncRoutes) members(ctx context.Context, _ *None) (*Body[Members], error) {
+func (s syncRoutes) listMembers(ctx context.Context, _ *None) (*Body[Members], error) {
 	v, err := s.Services("api.members")
 	if err != nil {
 		return nil, err
@@ -312,11 +316,11 @@ type memberInput struct {
 	ID string `path:"id"`
 }
 
-func (s syncRoutes) promote(ctx context.Context, in *memberInput) (*Body[Members], error) {
+func (s syncRoutes) promoteMember(ctx context.Context, in *memberInput) (*Body[Members], error) {
 	return s.changeMember(ctx, in.ID, Sync.Promote)
 }
 
-func (s syncRoutes) remove(ctx context.Context, in *memberInput) (*Body[Members], error) {
+func (s syncRoutes) removeMember(ctx context.Context, in *memberInput) (*Body[Members], error) {
 	return s.changeMember(ctx, in.ID, Sync.Remove)
 }
 
@@ -333,7 +337,7 @@ func (s syncRoutes) changeMember(ctx context.Context, id string, act func(Sync, 
 
 type inviteInput struct{ Body InviteWish }
 
-func (s syncRoutes) invite(ctx context.Context, in *inviteInput) (*Body[Invite], error) {
+func (s syncRoutes) createInvite(ctx context.Context, in *inviteInput) (*Body[Invite], error) {
 	v, err := s.Services("api.invite")
 	if err != nil {
 		return nil, err
@@ -351,7 +355,7 @@ func (s syncRoutes) withdrawInvite(ctx context.Context, in *struct {
 	return Respond(nothing{}, v.Sync.WithdrawInvite(ctx, in.ID))
 }
 
-func (s syncRoutes) invites(ctx context.Context, _ *None) (*Body[Invites], error) {
+func (s syncRoutes) listInvites(ctx context.Context, _ *None) (*Body[Invites], error) {
 	v, err := s.Services("api.invites")
 	if err != nil {
 		return nil, err

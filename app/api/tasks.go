@@ -13,24 +13,24 @@ import (
 	"holdfast/backend/service/task"
 )
 
-// TaskView is something that has to be done for a record.
+// TaskView is a task of a record.
 type TaskView struct {
 	LinkedView
 	Assignee *Ref       `json:"assignee"`
 	Team     *Ref       `json:"team"`
 	DueOn    *time.Time `json:"dueOn"`
-	Pending  bool       `json:"pending" doc:"something of it waits to be shared"`
-	After    []string   `json:"after" doc:"the titles of the tasks that have to be done before it and are not"`
+	Pending  bool       `json:"pending" doc:"it has edits that are not synced yet"`
+	After    []string   `json:"after" doc:"the titles of unfinished tasks that must be done first"`
 	On       *Ref       `json:"on,omitempty" doc:"the merged ticket that it belongs to"`
-	// Part and Compulsory are what lists of checks are made of.
-	Part       string `json:"part" doc:"what it is done among, such as Test; may be empty"`
-	Compulsory bool   `json:"compulsory" doc:"the record may not go on without it; see the life cycle of its kind"`
-	// SteppedAt and SteppedBy tell when it came to its state, and through whom: when it was done.
-	SteppedAt *time.Time `json:"steppedAt"`
-	SteppedBy string     `json:"steppedBy" doc:"empty: the program itself"`
+	// Part and Compulsory turn tasks into checklists.
+	Part       string `json:"part" doc:"its checklist section, such as Test; may be empty"`
+	Compulsory bool   `json:"compulsory" doc:"the record cannot proceed without it; see the workflow of its kind"`
+	// TransitionedAt and TransitionedBy say when the task entered its current state, and who moved it there.
+	TransitionedAt *time.Time `json:"steppedAt"`
+	TransitionedBy string     `json:"steppedBy" doc:"empty if the program made the transition"`
 }
 
-// TaskList are the tasks of a record in their order.
+// TaskList holds a record's tasks in order.
 type TaskList struct {
 	Tasks []TaskView `json:"tasks"`
 }
@@ -38,7 +38,7 @@ type TaskList struct {
 type moveTaskInput struct {
 	ByID
 	Body struct {
-		Before string `json:"before,omitempty" doc:"the task of the same record that it comes before; last when this is left out"`
+		Before string `json:"before,omitempty" doc:"the task of the same record before which it is placed; defaults to the end"`
 	}
 }
 
@@ -100,11 +100,11 @@ func taskList(v *Services, of record.ID) (TaskList, error) {
 		if owner := state.Shown(task.FieldFor).AsRef(); owner != of {
 			view.On = v.Ref(owner)
 		}
-		if held := state.Fields[trait.FieldStatus].Values; len(held) > 0 {
-			at := held[0].When().Time()
-			view.SteppedAt = &at
-			if by := v.Ref(held[0].Author); by != nil {
-				view.SteppedBy = by.Title
+		if values := state.Fields[trait.FieldStatus].Values; len(values) > 0 {
+			at := values[0].When().Time()
+			view.TransitionedAt = &at
+			if by := v.Ref(values[0].Author); by != nil {
+				view.TransitionedBy = by.Title
 			}
 		}
 		for _, before := range state.Fields[task.FieldAfter].Elements {

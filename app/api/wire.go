@@ -10,7 +10,7 @@ type Ref struct {
 	Kind   string `json:"kind"`
 }
 
-// Held is one of several values of a field that people set without seeing each other.
+// ConcurrentValue is one of several values that were written to a field concurrently.
 type Held struct {
 	Edit    string    `json:"edit"`
 	Value   any       `json:"value" fieldValue:"true"`
@@ -18,10 +18,10 @@ type Held struct {
 	By      *Ref      `json:"by"`
 	At      time.Time `json:"at"`
 	Device  string    `json:"device"`
-	Base    *string   `json:"base,omitempty" doc:"of a text: what its author saw before; left out when that is not kept any more"`
+	Base    *string   `json:"base,omitempty" doc:"for a text: the version that its author started from; absent if it is no longer retained"`
 }
 
-// FieldView is one field of a record as people see it.
+// FieldView is one field of a record, prepared for display.
 type FieldView struct {
 	Name      string     `json:"name"`
 	Label     string     `json:"label"`
@@ -29,17 +29,17 @@ type FieldView struct {
 	Rule      string     `json:"rule" enum:"register,text,set,list,counter,state,number,unique"`
 	Value     any        `json:"value" fieldValue:"true"`
 	Display   string     `json:"display,omitempty"`
-	Seen      []string   `json:"seen" doc:"hand it back with a change: it says what its author saw"`
+	Seen      []string   `json:"seen" doc:"send it back with an edit to say which values its author saw"`
 	Pending   bool       `json:"pending"`
 	ReadOnly  bool       `json:"readOnly,omitempty"`
-	Names     *Ref       `json:"names,omitempty" doc:"of a text: the one record that is called so"`
-	Day       bool       `json:"day,omitempty" doc:"of an instant: it is a date without a time, the same in every zone"`
+	Names     *Ref       `json:"names,omitempty" doc:"for a text: the only record with this title"`
+	Day       bool       `json:"day,omitempty" doc:"for an instant: it is a date without a time, the same in every zone"`
 	By        *Ref       `json:"by,omitempty"`
 	At        *time.Time `json:"at,omitempty"`
 	Conflicts []Held     `json:"conflicts"`
 }
 
-// RecordView is one record as people see it: committed state with what waits folded on top.
+// RecordView is a record's committed state with its tentative edits applied.
 type RecordView struct {
 	ID          string      `json:"id"`
 	Kind        string      `json:"kind"`
@@ -49,17 +49,17 @@ type RecordView struct {
 	Provisional string      `json:"provisional"`
 	Title       string      `json:"title"`
 	Archived    bool        `json:"archived"`
-	Pending     int         `json:"pending" doc:"changes to this record that are not yet agreed"`
+	Pending     int         `json:"pending" doc:"the number of tentative edits to this record"`
 	CreatedAt   time.Time   `json:"createdAt"`
 	CreatedBy   *Ref        `json:"createdBy"`
 	ChangedAt   time.Time   `json:"changedAt"`
 	Fields      []FieldView `json:"fields"`
 	DuplicateOf []Ref       `json:"duplicateOf"`
-	Sight       string      `json:"sight,omitempty" doc:"what a decision on this record judges, as it is shown here: hand it back with the step"`
-	Newer       bool        `json:"newer,omitempty" doc:"it holds what only a newer Holdfast shows; that is kept, and shared unchanged"`
+	Sight       string      `json:"sight,omitempty" doc:"a token for the values that a decision on this record depends on; send it back with the transition"`
+	Newer       bool        `json:"newer,omitempty" doc:"it has data that only a newer Holdfast can show; that data is kept and synced unchanged"`
 }
 
-// ChangeView is one row of a history.
+// HistoryEntry is one row of a record's history.
 type ChangeView struct {
 	Edit        string    `json:"edit"`
 	Commit      *string   `json:"commit"`
@@ -83,23 +83,23 @@ type NamedID struct {
 	Name string `json:"name"`
 }
 
-// Choice is one key of a field that takes keys of the configuration.
+// Choice is one option of a choice field.
 type Choice struct {
 	Key   string `json:"key"`
 	Label string `json:"label"`
 	Hint  string `json:"hint,omitempty"`
-	Icon  string `json:"icon,omitempty" doc:"the name of its picture, such as laptop"`
+	Icon  string `json:"icon,omitempty" doc:"the name of its icon, such as laptop"`
 	Phase string `json:"phase,omitempty" enum:"open,paused,resolved,closed"`
 }
 
-// FacetCount is how many rows have a key.
+// FacetCount is the number of rows with a facet value.
 type FacetCount struct {
 	Key   string `json:"key"`
 	Label string `json:"label"`
 	Count int    `json:"count"`
 }
 
-// Row is one record in a list; which of the parts are filled follows from its kind.
+// Row is one record in a list. Its kind determines which fields are set.
 type Row struct {
 	ID            string     `json:"id"`
 	Kind          string     `json:"kind"`
@@ -116,11 +116,11 @@ type Row struct {
 	Team          *Ref       `json:"team"`
 	Service       *Ref       `json:"service"`
 	Owner         *Ref       `json:"owner"`
-	User          *Ref       `json:"user,omitempty" doc:"who has the thing"`
+	User          *Ref       `json:"user,omitempty" doc:"the person who uses the asset"`
 	Category      string     `json:"category,omitempty"`
 	Tags          []string   `json:"tags"`
-	Roles         []string   `json:"roles,omitempty" doc:"a person's roles, as people call them"`
-	Inactive      bool       `json:"inactive,omitempty" doc:"a person who is not here any more"`
+	Roles         []string   `json:"roles,omitempty" doc:"the labels of a person's roles"`
+	Inactive      bool       `json:"inactive,omitempty" doc:"the person is inactive"`
 	CreatedAt     time.Time  `json:"createdAt"`
 	ChangedAt     time.Time  `json:"changedAt"`
 	Due           *time.Time `json:"due"`
@@ -133,7 +133,7 @@ type Row struct {
 type Page struct {
 	Rows     []Row                   `json:"rows"`
 	Total    int                     `json:"total"`
-	Offset   int                     `json:"offset" doc:"rows of the list before these"`
+	Offset   int                     `json:"offset" doc:"the number of rows before this page"`
 	Next     *string                 `json:"next" doc:"the cursor of the next page, or null"`
 	Facets   map[string][]FacetCount `json:"facets"`
 	Revision string                  `json:"revision"`
@@ -149,19 +149,19 @@ type Parked struct {
 	At     time.Time   `json:"at"`
 	Device string      `json:"device"`
 	Texts  []TypedText `json:"texts"`
-	Kept   bool        `json:"kept" doc:"what was typed stands on the record as a note already"`
+	Kept   bool        `json:"kept" doc:"the typed text was already saved as a note on the record"`
 	Mine   bool        `json:"mine"`
 	// Proposed lets a reviewer see what applying the edit would do.
 	Proposed []ProposedValue `json:"proposed,omitempty" doc:"every field that the edit would change"`
-	// Changed is there for a decision on what was changed meanwhile.
+	// Changed is set for a decision that was parked because the record changed concurrently.
 	Changed []DifferenceView `json:"changed,omitempty" doc:"what its author had not seen"`
 }
 
-// DifferenceView is a field that was changed after somebody decided on it, in words.
+// DifferenceView is a field that changed after a decision, with display values.
 type DifferenceView struct {
 	Field string `json:"field"`
 	Label string `json:"label"`
-	Then  string `json:"then" doc:"what the decision was made on; empty for an entry that came later"`
+	Then  string `json:"then" doc:"the value at the time of the decision; empty for an entry added later"`
 	Now   string `json:"now"`
 	Day   bool   `json:"day,omitempty" doc:"the values are dates without a time"`
 }

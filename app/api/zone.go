@@ -36,8 +36,8 @@ func (v *Services) ZoneByName(name string) (*time.Location, error) {
 	return sla.ZoneNamed(name)
 }
 
-// instantValue reads the value of a date or time field. A plain date such as 2026-03-10 is accepted for both.
-func (v *Services) instantValue(definition record.Definition, text string) (record.Value, error) {
+// parseInstant reads the value of a date or time field. A plain date such as 2026-03-10 is accepted for both.
+func (v *Services) parseInstant(definition record.Definition, text string) (record.Value, error) {
 	if isBefore1970(text) {
 		return nil, fault.Newf(fault.Invalid, "api.valueOf", "%s takes no date before 1970. Check the year.", definition.Label)
 	}
@@ -78,9 +78,9 @@ func checkSiteZone(kind, field string, value record.Value) error {
 	return err
 }
 
-// dayStart returns the function that says where a day begins among the values of a date: a date-only field has the same days in every
+// dayStartFunc returns the function that says where a day begins among the values of a date: a date-only field has the same days in every
 // zone, whereas times belong to the days of the given zone.
-func dayStart(kind *record.Kind, date string, zone *time.Location) func(sla.Date) time.Time {
+func dayStartFunc(kind *record.Kind, date string, zone *time.Location) func(sla.Date) time.Time {
 	if definition, _ := kind.Field(date); definition.Day {
 		return func(day sla.Date) time.Time { return day.WindowStart(zone) }
 	}
@@ -91,8 +91,8 @@ func midnightIn(zone *time.Location) func(sla.Date) time.Time {
 	return func(day sla.Date) time.Time { return day.Midnight(zone) }
 }
 
-// inZone names the time zone of a downloaded table in a response header. A line in the table itself would break scripts that read it.
-func inZone(zone *time.Location, file *huma.StreamResponse) *huma.StreamResponse {
+// withZoneHeader names the time zone of a downloaded table in a response header. A line in the table itself would break scripts that read it.
+func withZoneHeader(zone *time.Location, file *huma.StreamResponse) *huma.StreamResponse {
 	return &huma.StreamResponse{Body: func(ctx huma.Context) {
 		ctx.SetHeader("Holdfast-Time-Zone", zone.String())
 		file.Body(ctx)

@@ -12,70 +12,70 @@ import (
 	"holdfast/backend/engine/store"
 )
 
-// Care is what makes a cluster recoverable, and what about this device and its cluster needs a person.
+// ClusterHealth reports whether the cluster can be recovered, and which problems of this device or the cluster need attention.
 type Care struct {
-	Recoveries  []Recovery `json:"recoveries" doc:"when the cluster was begun anew, oldest first"`
+	Recoveries  []Recovery `json:"recoveries" doc:"past recoveries of the cluster, oldest first"`
 	RecoveryKey *time.Time `json:"recoveryKey" doc:"when the recovery key was made; null when there is none"`
-	MakesKeys   bool       `json:"makesKeys" doc:"the recovery key can be made on this device"`
-	MayManage   bool       `json:"mayManage" doc:"this person may make backups and keys, and change the group of nodes"`
-	Backup      *Backup    `json:"backup,omitempty" doc:"the newest proven backup of this device"`
-	BackupFile  string     `json:"backupFile" doc:"where the next backup may go"`
-	Node        bool       `json:"node" doc:"this device takes part in agreeing, so its backup is the cluster's"`
+	MakesKeys   bool       `json:"makesKeys" doc:"the recovery key can be created on this device"`
+	MayManage   bool       `json:"mayManage" doc:"the user may create backups and keys, and change the cluster's membership"`
+	Backup      *Backup    `json:"backup,omitempty" doc:"the newest verified backup of this device"`
+	BackupFile  string     `json:"backupFile" doc:"a suggested path for the next backup"`
+	Node        bool       `json:"node" doc:"this device is a node of the Raft cluster, so its backup covers the cluster"`
 	Checks      []Check    `json:"checks" nullable:"true"`
 }
 
-// Recovery is one beginning anew of a cluster.
+// Recovery is one disaster recovery of the cluster.
 type Recovery struct {
 	Generation string    `json:"generation"`
 	At         time.Time `json:"at"`
-	Device     string    `json:"device" doc:"the name of the device that it went on from"`
+	Device     string    `json:"device" doc:"the name of the device from which the cluster was recovered"`
 }
 
-// Renumbering is a record that has another number since the cluster was recovered.
+// Renumbering is a record whose number changed when the cluster was recovered.
 type Renumbering struct {
 	Record Ref      `json:"record"`
-	Former []string `json:"former" doc:"the numbers that it had; it is still found by them"`
+	Former []string `json:"former" doc:"its former numbers, which searches still find"`
 }
 
-// Renumbered are all of them, by the number that they have now.
+// RenumberedRecords lists the renumbered records, ordered by their current number.
 type Renumbered struct {
 	Records []Renumbering `json:"records"`
 }
 
-func (s syncRoutes) renumbered(_ context.Context, _ *None) (*Body[Renumbered], error) {
+func (s syncRoutes) listRenumbered(_ context.Context, _ *None) (*Body[Renumbered], error) {
 	v, err := s.Services("api.renumbered")
 	if err != nil {
 		return nil, err
 	}
 	list := Renumbered{Records: []Renumbering{}}
 	for _, one := range v.Tables.Renumbered() {
-		if former := sameSite(one.Row.Space.Site(), one.Former); len(former) > 0 {
+		if former := numbersOfSite(one.Row.Space.Site(), one.Former); len(former) > 0 {
 			list.Records = append(list.Records, Renumbering{*v.Ref(one.Row.ID), former})
 		}
 	}
 	return Respond(list, nil)
 }
 
-// sameSite leaves out the numbers that a ticket had at another site, before it was moved: nobody promised those anew.
-func sameSite(site string, numbers []string) []string {
+// numbersOfSite drops the numbers that a ticket had at another site before it was moved, since a move is not a renumbering.
+func numbersOfSite(site string, numbers []string) []string {
 	if site == "" {
-		return numbers // of the whole organisation, which has no site in its numbers
+		return numbers // organisation-wide records have no site code in their numbers
 	}
 	return slices.DeleteFunc(slices.Clone(numbers), func(number string) bool { return !strings.Contains(number, "-"+site+"-") })
 }
 
-// cameFromThere is for those who look for the records of a site that an export was written at.
-const cameFromThere = "No records are of the site %[1]s. Those that were brought in from there are this site's now, " +
+// importedSiteHint is the error message for a filter by the site from which an imported export came.
+const importedSiteHint = "No records are of the site %[1]s. Those that were brought in from there are this site's now, " +
 	"and are found by their old numbers: search for %[1]s."
 
-// cameWithNumbers reports whether a record had such a number before.
-func cameWithNumbers(v *Services, part string) bool {
+// hasFormerNumber reports whether any record has a former number that contains part.
+func hasFormerNumber(v *Services, part string) bool {
 	return slices.ContainsFunc(v.Tables.Renumbered(), func(one query.Renumbered) bool {
 		return slices.ContainsFunc(one.Former, func(number string) bool { return strings.Contains(number, part) })
 	})
 }
 
-// The names of the checks besides those of the doctor. They are only ever added.
+// The names of the checks other than the doctor's. Scripts depend on them, so names are never changed or removed.
 const (
 	checkBackup      = "backup"
 	checkBackupAge   = "backup_age"
@@ -88,40 +88,42 @@ const (
 	checkNewer       = "needs_newer"
 )
 
-// backupDaysMax is how old the newest backup may be.
-const backupDaysMax = 7
+// maxBackupAgeDays is the age at which the newest backup fails its check.
+const maxBackupAgeDays = 7
 
-func (s syncRoutes) care(ctx context.Context, _ *None) (*Body[Care], error) {
+func (s syncRoutes) getClusterHealth(ctx context.Context, _ *None) (*Body[Care], error) {
 	v, err := s.Services("api.care")
 	if err != nil {
 		return nil, err
 	}
-	return Respond(careView(ctx, v))
+	return Respond(buildClusterHealth(ctx, v))
 }
 
-func careView(ctx context.Context, v *Services) (Care, error) {
-	care, err := v.Sync.Care(ctx)
+// buildClusterHealth returns the cluster's health with all recovery, membership and device checks.
+func buildClusterHealth(ctx context.Context, v *Services) (Care, error) {
+	cluster, err := v.Sync.Care(ctx)
 	if err != nil {
-		return care, err
+		return cluster, err
 	}
 	members, err := v.Sync.Members(ctx)
 	if err != nil {
-		return care, err
+		return cluster, err
 	}
 	health := v.Store.Health()
-	if !v.Sync.Status().ShutOut { // one that is out must neither be backed up nor begin the cluster anew
-		care.Checks = slices.Concat(care.Checks, care.recoverable(v.Now()), members.checks(v.Device.String()))
+	if !v.Sync.Status().ShutOut { // a revoked device must neither be backed up nor recover the cluster
+		cluster.Checks = slices.Concat(cluster.Checks, cluster.recoveryChecks(v.Now()), members.checks(v.Device.String()))
 	}
-	care.Checks = slices.Concat(care.Checks, deviceChecks(&health), newerChecks(v))
-	return care, nil
+	cluster.Checks = slices.Concat(cluster.Checks, deviceChecks(&health), newerVersionChecks(v))
+	return cluster, nil
 }
 
-// newerChecks says that changes wait for an update. Those that do stay, so the oldest that wait tell.
-func newerChecks(v *Services) []Check {
+// newerVersionChecks returns a failed check if tentative edits need a newer version of Holdfast. Such edits stay in the queue, so it is
+// enough to examine the oldest.
+func newerVersionChecks(v *Services) []Check {
 	n := 0
 	for _, space := range v.Store.Spaces() {
-		for _, edit := range v.Store.PendingAfter(space, store.PendingCursor{}, newerLookedAt) {
-			if v.newer(edit) {
+		for _, edit := range v.Store.PendingAfter(space, store.PendingCursor{}, newerVersionScanLimit) {
+			if v.isFromNewerVersion(edit) {
 				n++
 			}
 		}
@@ -138,11 +140,11 @@ func newerChecks(v *Services) []Check {
 	}
 }
 
-// newerLookedAt is how many of the changes that wait in a space are looked at, oldest first.
-const newerLookedAt = 200
+// newerVersionScanLimit is the number of tentative edits examined per space, oldest first.
+const newerVersionScanLimit = 200
 
-// recoverable checks whether the cluster could be begun anew. Only those who decide have to keep backups.
-func (c *Care) recoverable(now time.Time) []Check {
+// recoveryChecks checks that there is a recovery key and a recent backup. Only nodes need them.
+func (c *Care) recoveryChecks(now time.Time) []Check {
 	if !c.Node {
 		return nil
 	}
@@ -154,7 +156,7 @@ func (c *Care) recoverable(now time.Time) []Check {
 		return append(checks, Check{Name: checkBackup, Sentence: "No backup was ever made here. Make one on another disk."})
 	}
 	age := Check{Name: checkBackupAge, Count: int(now.Sub(c.Backup.At).Hours() / 24)}
-	if age.OK = age.Count < backupDaysMax; age.OK {
+	if age.OK = age.Count < maxBackupAgeDays; age.OK {
 		age.Sentence = "The last backup is less than a week old."
 	} else {
 		age.Sentence = fmt.Sprintf("The last backup is %d days old. Make a new one.", age.Count)
@@ -162,10 +164,10 @@ func (c *Care) recoverable(now time.Time) []Check {
 	return append(checks, age)
 }
 
-// checks says which nodes do not answer, and what their number means. own is this device.
+// checks reports unreachable nodes, a missing leader and a risky cluster size. own is this device's id.
 func (m *Members) checks(own string) []Check {
 	if m.Seen {
-		return nil // who agrees on nothing sees too little of them
+		return nil // a device outside the Raft cluster has too little information
 	}
 	leader := slices.IndexFunc(m.Members, func(one Member) bool { return one.Leader })
 	if leader < 0 && m.Starting {
@@ -183,7 +185,7 @@ func (m *Members) checks(own string) []Check {
 	var checks []Check
 	for i := range m.Members {
 		member := &m.Members[i]
-		// Only the leader hears of all of them.
+		// Only the leader is in contact with every node.
 		if !member.Healthy && m.Members[leader].ID == own {
 			checks = append(
 				checks,
@@ -201,19 +203,19 @@ func (m *Members) checks(own string) []Check {
 	return checks
 }
 
-// decayed says that the disk has damaged the database while it was open.
-var decayed = Check{
+// corruptionCheck is the failed check for a database that was corrupted on disk while it was open.
+var corruptionCheck = Check{
 	Name:     "damage",
 	Sentence: "A part of the stored data is damaged. Start Holdfast again: it sets that part aside and brings back what is missing from other devices.",
 }
 
-// deviceChecks says how this device's own data stands, without reading it all.
+// deviceChecks checks this device's clock, data folder, disk and database, without reading all data.
 func deviceChecks(health *store.Health) []Check {
 	var checks []Check
 	for _, check := range []struct{ name, trouble, fine string }{
 		{"clock", health.ClockSuspicion, "The clock agrees with what others wrote."},
 		{"folder", health.FolderWarning, "The data folder is on a local disk."},
-		{"rebuilt", setAside(health.Rebuilt), "Nothing of the database is missing."},
+		{"rebuilt", rebuiltMessage(health.Rebuilt), "Nothing of the database is missing."},
 	} {
 		checks = append(checks, Check{Name: check.name, OK: check.trouble == "", Sentence: cmp.Or(check.trouble, check.fine), About: health.Rebuilt})
 	}
@@ -223,7 +225,7 @@ func deviceChecks(health *store.Health) []Check {
 	}
 	checks = append(checks, disk)
 	if health.Decayed {
-		checks = append(checks, decayed)
+		checks = append(checks, corruptionCheck)
 	}
 	return checks
 }

@@ -23,19 +23,19 @@ import (
 type exportRecordsInput struct {
 	RecordsChoice
 	Format   string   `query:"format" enum:"csv,xlsx,pdf" default:"csv"`
-	Title    string   `query:"title" doc:"the file's name, and in a pdf what stands above the list; the kind's name when left out"`
-	Language string   `query:"language" enum:"en,de" default:"en" doc:"pdf: of the dates, and of what the document says itself"`
-	Words    []string `query:"words,explode" doc:"what stands in place of the program's own words, such as In progress=In Bearbeitung"`
+	Title    string   `query:"title" doc:"the file name, and the heading of a PDF; defaults to the kind's name"`
+	Language string   `query:"language" enum:"en,de" default:"en" doc:"for pdf: the language of dates and built-in texts"`
+	Words    []string `query:"words,explode" doc:"replacements for built-in labels, such as In progress=In Bearbeitung"`
 	Sort     string   `query:"sort" doc:"a field, with - before it for descending" default:"-changedAt"`
-	Columns  []string `query:"columns,explode" doc:"fields in the order of the table; also createdAt, changedAt, due, kind and site. Everything that a table can hold when this is left out"`
-	Headings []string `query:"headings,explode" doc:"what stands above the columns, in their order; what the program calls them when left out"`
+	Columns  []string `query:"columns,explode" doc:"the fields in column order; also createdAt, changedAt, due, kind and site; defaults to all exportable fields"`
+	Headings []string `query:"headings,explode" doc:"the column headings, in order; defaults to the field labels"`
 }
 
-// tableColumn is a column of a table that is written.
+// tableColumn is a column of an exported table.
 type tableColumn struct{ name, heading string }
 
-// besideFields are the columns that are no field.
-var besideFields = []tableColumn{
+// builtInColumns are the export columns that are not fields.
+var builtInColumns = []tableColumn{
 	{query.OrderCreated, "Created"},
 	{query.OrderChanged, "Changed"},
 	{"due", "Due"},
@@ -61,21 +61,21 @@ func (s *Server) exportRecords(ctx context.Context, in *exportRecordsInput) (*hu
 	if err != nil {
 		return nil, ProblemFrom(err)
 	}
-	q.Order, q.Descending = orderCalled(v.Tables.For(kind.Name), in.Sort)
+	q.Order, q.Descending = parseSort(v.Tables.For(kind.Name), in.Sort)
 	ids, err := AllIDs(v.Tables.For(kind.Name), q)
 	if err != nil {
 		return nil, ProblemFrom(err)
 	}
 	reader := Localizer{German: in.Language == "de", Location: zone, Overrides: ParseOverrides(in.Words)}
 	if in.Format == "pdf" {
-		return listPaper(ctx, v, kind, in, columns, ids, reader)
+		return exportListPDF(ctx, v, kind, in, columns, ids, reader)
 	}
 	begin, media := tabular.WriteSeparated, "text/csv; charset=utf-8"
 	if in.Format == "xlsx" {
 		begin = func(to io.Writer) (tabular.Writer, error) { return tabular.WriteWorkbook(to, kind.Label) }
 		media = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 	}
-	return inZone(zone, Download(media, attachment.Name(cmp.Or(in.Title, kind.Name)+"."+in.Format), func(ctx context.Context, w io.Writer) error {
+	return withZoneHeader(zone, Download(media, attachment.Name(cmp.Or(in.Title, kind.Name)+"."+in.Format), func(ctx context.Context, w io.Writer) error {
 		table, err := begin(w)
 		if err != nil {
 			return err
@@ -87,7 +87,7 @@ func (s *Server) exportRecords(ctx context.Context, in *exportRecordsInput) (*hu
 	})), nil
 }
 
-// AllIDs gives the records of a whole list in its order, each once: it may change while it is read.
+// AllIDs returns the ids on all pages of a query, in order. It removes duplicates, because the list may change between pages.
 func AllIDs(table *query.Table, q query.Request) ([]record.ID, error) {
 	var ids []record.ID
 	seen := map[record.ID]bool{}
@@ -108,7 +108,7 @@ func AllIDs(table *query.Table, q query.Request) ([]record.ID, error) {
 	}
 }
 
-// tableColumns gives the columns that are asked for, or all that a table can hold.
+// tableColumns returns the requested columns, or by default every field that fits in a table.
 func tableColumns(op string, kind *record.Kind, wanted, headings []string) ([]tableColumn, error) {
 	var known []tableColumn
 	for _, field := range kind.Fields {
@@ -117,13 +117,13 @@ func tableColumns(op string, kind *record.Kind, wanted, headings []string) ([]ta
 		}
 	}
 	fields := len(known)
-	known = append(known, besideFields...)
+	known = append(known, builtInColumns...)
 	for _, counted := range kind.Counted {
 		known = append(known, tableColumn{counted.Name, counted.Label})
 	}
 	if len(wanted) == 0 {
-		columns := known[:fields+2] // with when they were made and changed
-		if kind.Prefix == "" {      // and where no number tells an import what is listed, with the kind
+		columns := known[:fields+2] // including the created and changed times
+		if kind.Prefix == "" {      // without record numbers, an import needs the kind
 			columns = append(slices.Clone(columns), tableColumn{query.FacetKind, "Kind"})
 		}
 		return columns, nil
@@ -147,7 +147,7 @@ func tableColumns(op string, kind *record.Kind, wanted, headings []string) ([]ta
 	return columns, nil
 }
 
-// writeTable writes the headings and a row for each record that is still there.
+// writeTable writes the headings and a row for each record that still exists.
 func writeTable(ctx context.Context, v *Services, table tabular.Writer, columns []tableColumn, ids []record.ID, reader Localizer) error {
 	cells := make([]tabular.Cell, len(columns))
 	for i, column := range columns {
@@ -181,7 +181,7 @@ func writeTable(ctx context.Context, v *Services, table tabular.Writer, columns 
 	return nil
 }
 
-// tableCell gives what a record has in a column, as an import reads it back.
+// tableCell returns a record's value for a column, in a form that an import can read back.
 func tableCell(v *Services, kind *record.Kind, state *record.State, column string, reader Localizer) tabular.Cell {
 	zone := reader.Location
 	switch column {
@@ -213,7 +213,7 @@ func tableCell(v *Services, kind *record.Kind, state *record.State, column strin
 	if definition.Rule == record.RuleSet {
 		words := make([]string, 0, len(field.Elements))
 		for _, element := range field.Elements {
-			words = append(words, saidTo(v, reader, kind, definition, element.Value))
+			words = append(words, localizeExportValue(v, reader, kind, definition, element.Value))
 		}
 		return tabular.Cell{Text: strings.Join(words, "; ")}
 	}
@@ -226,11 +226,11 @@ func tableCell(v *Services, kind *record.Kind, state *record.State, column strin
 	case definition.Type == record.TypeInstant:
 		return tabular.Cell{At: value.AsInstant().Time().In(zone)}
 	}
-	return tabular.Cell{Text: saidTo(v, reader, kind, definition, value), Number: definition.Type == record.TypeInteger || definition.Type == record.TypeMoney}
+	return tabular.Cell{Text: localizeExportValue(v, reader, kind, definition, value), Number: definition.Type == record.TypeInteger || definition.Type == record.TypeMoney}
 }
 
-// saidTo gives a value in the reader's words. What somebody typed stays as it is.
-func saidTo(v *Services, reader Localizer, kind *record.Kind, definition record.Definition, value record.Value) string {
+// localizeExportValue applies the reader's label overrides to choices and flags. Text that users typed stays unchanged.
+func localizeExportValue(v *Services, reader Localizer, kind *record.Kind, definition record.Definition, value record.Value) string {
 	words := v.ExportValue(kind, definition, value)
 	if definition.Type == record.TypeChoice || definition.Type == record.TypeFlag {
 		return reader.Override(words)
@@ -238,7 +238,8 @@ func saidTo(v *Services, reader Localizer, kind *record.Kind, definition record.
 	return words
 }
 
-// ExportValue gives a value in words that name one record: people and services by name, tickets and their like by number.
+// ExportValue returns a value as text. A reference is written so that it identifies one record: people and services by name, tickets
+// and similar records by number.
 func (v *Services) ExportValue(kind *record.Kind, definition record.Definition, value record.Value) string {
 	target, known := v.Kinds.Kind(definition.Target)
 	isNumbered := known && target.Prefix != "" && !v.presenter(target.Name).ExportedByTitle

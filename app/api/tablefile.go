@@ -14,12 +14,12 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// Zoned says where days begin and end.
+// ZoneParam is the query parameter that selects the time zone in which days begin and end.
 type Zoned struct {
-	Zone string `query:"zone" doc:"where days begin and end, such as Europe/Berlin; the site's zone when it is left out"`
+	Zone string `query:"zone" doc:"the time zone in which days begin and end, such as Europe/Berlin; defaults to the site's"`
 }
 
-// Today gives the date in a zone, and that zone.
+// Today returns the current date in the requested time zone, and that zone.
 func (v *Services) Today(in Zoned) (sla.Date, *time.Location, error) {
 	zone, err := v.ZoneByName(in.Zone)
 	if err != nil {
@@ -28,7 +28,7 @@ func (v *Services) Today(in Zoned) (sla.Date, *time.Location, error) {
 	return sla.DateOf(v.Now().In(zone)), zone, nil
 }
 
-// FormatDate gives a date as 2026-12-31, and nothing for none.
+// FormatDate formats a date as 2026-12-31. It returns "" for the zero date.
 func FormatDate(day sla.Date) string {
 	if day.IsZero() {
 		return ""
@@ -36,11 +36,12 @@ func FormatDate(day sla.Date) string {
 	return day.String()
 }
 
+// DateValue returns the stored value of a date-only field.
 func DateValue(day sla.Date, zone *time.Location) record.Value {
 	return record.Instant(clock.At(day.Stored(zone)))
 }
 
-// MoneyCell gives an amount as a cell that a spreadsheet reckons with.
+// MoneyCell returns an amount in cents as a numeric spreadsheet cell.
 func MoneyCell(cents int64) tabular.Cell {
 	return tabular.Cell{Text: strconv.FormatFloat(float64(cents)/MoneyScale, 'f', 2, 64), Number: true}
 }
@@ -52,14 +53,14 @@ func DateCell(day sla.Date) tabular.Cell {
 	return tabular.Cell{At: day.Midnight(time.UTC)}
 }
 
-// TableFile says as what a table of figures is saved.
+// TableFile holds the query parameters of a CSV or XLSX export.
 type TableFile struct {
 	Format   string   `query:"format" enum:"csv,xlsx" default:"csv"`
-	Headings []string `query:"headings,explode" doc:"what stands above the columns, in their order; the program's own words when left out"`
-	Words    []string `query:"words,explode" doc:"what stands in place of the program's own words, such as Contract=Vertrag"`
+	Headings []string `query:"headings,explode" doc:"the column headings, in order; defaults to the built-in ones"`
+	Words    []string `query:"words,explode" doc:"replacements for built-in labels, such as Contract=Vertrag"`
 }
 
-// Download answers with a table of figures.
+// Download returns a response that contains the table as a file. name has no extension.
 func (in *TableFile) Download(name string, headings []string, rows [][]tabular.Cell) *huma.StreamResponse {
 	return Download(in.MediaType(), name+"."+in.Format, func(_ context.Context, w io.Writer) error { return in.Write(w, name, headings, rows) })
 }
@@ -71,6 +72,7 @@ func (in *TableFile) MediaType() string {
 	return "text/csv; charset=utf-8"
 }
 
+// Write writes the table in the requested format. Headings from the request replace the default ones.
 func (in *TableFile) Write(to io.Writer, name string, headings []string, rows [][]tabular.Cell) error {
 	begin := tabular.WriteSeparated
 	if in.Format == "xlsx" {

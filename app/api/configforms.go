@@ -8,39 +8,39 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 )
 
-// ConfigForm is a configuration file as a form shows it.
+// ConfigForm is a configuration file parsed for editing in a form.
 type ConfigForm struct {
-	Text     string          `json:"text" doc:"the file; what the form did not change stands as it stood, comments included"`
-	Value    map[string]any  `json:"value" doc:"what the file says; empty while it cannot be read"`
+	Text     string          `json:"text" doc:"the file's text; parts that the form did not change are preserved, including comments"`
+	Value    map[string]any  `json:"value" doc:"the parsed content; empty if the file is invalid"`
 	Problems []ConfigProblem `json:"problems"`
-	Opens    []OpenSpan      `json:"opens" doc:"of a calendar: when it is open next; of a recurring record: when it is made next"`
+	Opens    []OpenSpan      `json:"opens" doc:"for a calendar: its next opening hours; for a recurring record: its next occurrences"`
 	Zone     string          `json:"zone,omitempty" doc:"the time zone of these times"`
 }
 
-// OpenSpan is a time in which a calendar is open.
+// TimeSpan is an interval, such as a calendar's opening hours.
 type OpenSpan struct {
 	From time.Time `json:"from"`
 	To   time.Time `json:"to"`
 }
 
-// Holidays are the days that a calendar file names.
+// Holidays lists the days read from an iCalendar file.
 type Holidays struct {
 	Days []Holiday `json:"days"`
-	Left int       `json:"left" doc:"events with a time of day, which are no holidays"`
+	Left int       `json:"left" doc:"the number of events skipped because they have a time of day"`
 
 	LastYear int `json:"lastYear,omitempty" doc:"the last year for which endless rules, such as the first Monday in May, were expanded"`
 }
 
-// Holiday is a day, or several in a row.
+// Holiday is one day or several consecutive days.
 type Holiday struct {
 	From   string `json:"from" doc:"the first day, such as 2026-12-24"`
 	To     string `json:"to" doc:"the last day"`
 	Yearly bool   `json:"yearly" doc:"on the same days of every year"`
 	Name   string `json:"name"`
-	Group  string `json:"group" doc:"what the file sorts it under, such as a country"`
+	Group  string `json:"group" doc:"its category in the file, such as a country"`
 }
 
-func (s configRoutes) registerLevels(router huma.API) {
+func (s configRoutes) registerConfigForms(router huma.API) {
 	Handle(router, http.MethodPost, "/config/form", "config-form", "Read a file for a form, or write a form's value into its text; nothing is saved",
 		s.configForm)
 	Handle(router, http.MethodPost, "/config/holidays", "read-holidays", "Read the days of an iCalendar file", s.readHolidays)
@@ -50,12 +50,12 @@ type configFormInput struct {
 	Body struct {
 		Path  string         `json:"path"`
 		Text  string         `json:"text"`
-		Value map[string]any `json:"value,omitempty" doc:"what the file is to say; left out, it is only read"`
+		Value map[string]any `json:"value,omitempty" doc:"the new content; if omitted, the file is only parsed"`
 	}
 }
 
 func (s configRoutes) configForm(ctx context.Context, in *configFormInput) (*Body[ConfigForm], error) {
-	return configuration(s.Server, "api.configForm", func(c Configuration) (ConfigForm, error) {
+	return withConfiguration(s.Server, "api.configForm", func(c Configuration) (ConfigForm, error) {
 		return c.Form(ctx, in.Body.Path, in.Body.Text, in.Body.Value)
 	})
 }
@@ -67,22 +67,22 @@ type holidaysInput struct {
 }
 
 func (s configRoutes) readHolidays(_ context.Context, in *holidaysInput) (*Body[Holidays], error) {
-	return configuration(s.Server, "api.readHolidays", func(c Configuration) (Holidays, error) { return c.Holidays(in.Body.Text) })
+	return withConfiguration(s.Server, "api.readHolidays", func(c Configuration) (Holidays, error) { return c.Holidays(in.Body.Text) })
 }
 
-// ConfigEffectsInput asks for a preview of the draft, with one file as it is typed.
+// ConfigEffectsInput requests a preview of the draft with the unsaved text of one file.
 type ConfigEffectsInput struct {
 	Body struct {
 		Path string `json:"path,omitempty"`
 		Text string `json:"text,omitempty"`
-		All  bool   `json:"all,omitempty" doc:"looks at every record, however long that takes; otherwise at the newest 5,000"`
+		All  bool   `json:"all,omitempty" doc:"examine every record, however long it takes, instead of the newest 5,000"`
 	}
 }
 
-// AgreedTarget is within which time a supplier or a team has agreed to be done with a ticket.
+// AgreementTarget is the resolution time agreed with a supplier or a team.
 type AgreedTarget struct {
 	Level      string   `json:"level" doc:"the service level that it is part of"`
 	Within     string   `json:"within" doc:"such as 4 hours"`
-	Calendar   string   `json:"calendar" doc:"in whose open time"`
+	Calendar   string   `json:"calendar" doc:"the calendar whose business hours count"`
 	Priorities []string `json:"priorities"`
 }

@@ -15,12 +15,12 @@ import (
 	"holdfast/backend/service/metrics"
 )
 
-// Reading is one look at many records that hang together, at one instant.
+// ReadContext serves one request that reads many related records. It fixes the current time and caches the records.
 type Reading struct {
 	*Services
 	Shelf *desk.Shelf
 	AsOf  time.Time
-	// Sites are those whose records count in figures; none: all that are here.
+	// Sites restricts metrics to the records of these sites. If it is empty, all records count.
 	Sites    []string
 	Archived []*record.State      // see AllWithArchived
 	memos    map[reflect.Type]any // see Memo
@@ -30,8 +30,8 @@ func (v *Services) NewReading() *Reading {
 	return &Reading{Services: v, Shelf: v.Desk.Shelf(), AsOf: v.Now(), memos: map[reflect.Type]any{}}
 }
 
-// Memo returns the reading's one value of type T, which create makes on first use. An area caches what it has computed
-// during one request in a type of its own.
+// Memo returns the context's single value of type T, which create builds on first use. An area uses a type of its own to cache results
+// during one request.
 func Memo[T any](r *Reading, create func() T) T {
 	key := reflect.TypeFor[T]()
 	value, known := r.memos[key].(T)
@@ -42,20 +42,20 @@ func Memo[T any](r *Reading, create func() T) T {
 	return value
 }
 
-// WithReading makes an operation of what answers from a reading.
-func WithReading[I, O any](s *Server, answers func(context.Context, *Reading, *I) (O, error)) func(context.Context, *I) (*Body[O], error) {
+// WithReadContext adapts a function that takes a ReadContext to a JSON handler. An error from the record cache fails the request.
+func WithReading[I, O any](s *Server, handle func(context.Context, *Reading, *I) (O, error)) func(context.Context, *I) (*Body[O], error) {
 	return func(ctx context.Context, in *I) (*Body[O], error) {
 		v, err := s.Services("api.read")
 		if err != nil {
 			return nil, err
 		}
 		r := v.NewReading()
-		out, err := answers(ctx, r, in)
+		out, err := handle(ctx, r, in)
 		return Respond(out, cmp.Or(r.Shelf.Err(), err))
 	}
 }
 
-// Find gives the record of a kind that a request names.
+// Find returns the record with the id in text. It fails with fault.NotFound if the record is missing or of another kind.
 func (r *Reading) Find(ctx context.Context, kind, text string) (*record.State, error) {
 	const op = "api.find"
 	state, err := r.FindAny(ctx, text)
@@ -68,7 +68,7 @@ func (r *Reading) Find(ctx context.Context, kind, text string) (*record.State, e
 	return state, nil
 }
 
-// RecordResponse answers with a record that was just written.
+// RecordResponse converts the result of a write to a RecordView, passing on its error.
 func (r *Reading) RecordResponse(state *record.State, err error) (RecordView, error) {
 	if err != nil {
 		return RecordView{}, err
@@ -84,7 +84,7 @@ func (r *Reading) LinkedViews(states []*record.State) []LinkedView {
 	return views
 }
 
-// FindAny gives the record that a request names, of whichever kind.
+// FindAny is like Find for a record of any kind.
 func (r *Reading) FindAny(ctx context.Context, text string) (*record.State, error) {
 	id, err := ParseID(text)
 	if err == nil && r.Shelf.One(id) == nil {
@@ -93,17 +93,17 @@ func (r *Reading) FindAny(ctx context.Context, text string) (*record.State, erro
 	return r.Shelf.One(id), err
 }
 
-// ArchivedAmong returns the archived records that the facts mark with a happening. No list holds them, but past months depend on them.
-func (r *Reading) ArchivedAmong(kept *metrics.Facts, marked metrics.Happening) (states []*record.State) {
-	for i := range kept.Packed {
-		if f := &kept.Packed[i]; f.Tells&(1<<marked) != 0 && r.Shelf.One(f.ID) != nil {
+// ArchivedAmong returns the archived records whose facts contain the given event. No list holds them, but past months depend on them.
+func (r *Reading) ArchivedAmong(facts *metrics.Facts, marked metrics.Happening) (states []*record.State) {
+	for i := range facts.Packed {
+		if f := &facts.Packed[i]; f.Tells&(1<<marked) != 0 && r.Shelf.One(f.ID) != nil {
 			states = append(states, r.Shelf.One(f.ID))
 		}
 	}
 	return states
 }
 
-// AllWithArchived is Shelf.All followed by the archived records of the kind, whose timelines end when they were archived.
+// AllWithArchived returns all records of a kind, followed by those in Archived, whose timelines end when they were archived.
 func (r *Reading) AllWithArchived(kind string) []*record.State {
 	states := r.Shelf.All(kind, nil)
 	for _, state := range r.Archived {
@@ -114,12 +114,12 @@ func (r *Reading) AllWithArchived(kind string) []*record.State {
 	return states
 }
 
-// InSites reports whether a record is of the sites that figures are asked of.
+// InSites reports whether a record belongs to the organisation or to one of r.Sites.
 func (r *Reading) InSites(state *record.State) bool {
 	return state != nil && (len(r.Sites) == 0 || state.Space == record.Organisation || slices.Contains(r.Sites, state.Space.Site()))
 }
 
-// DatedWithin gives the records of a kind whose date lies in a period.
+// DatedWithin returns the records of a kind whose date field lies in a period, earliest first.
 func (r *Reading) DatedWithin(kind, date string, p metrics.Period) (states []*record.State) {
 	table := r.Tables.For(kind)
 	for _, id := range table.Dated(date, nil) {

@@ -15,42 +15,42 @@ import (
 	"holdfast/backend/service/automation"
 )
 
-// ReadyReply is a text that people send often, with what it changes.
+// CannedResponse is a predefined reply or note, with the edits that accompany it.
 type ReadyReply struct {
 	File    string       `json:"-"`
 	Key     string       `json:"key"`
 	Label   string       `json:"label"`
-	Text    string       `json:"text" doc:"with the record's caller, number, title and service filled in"`
-	Note    bool         `json:"note,omitempty" doc:"for colleagues alone"`
-	Changes []ChangeWish `json:"changes" doc:"what is changed along with it; left to whoever sends it"`
-	Says    []string     `json:"says" doc:"these changes in words"`
+	Text    string       `json:"text" doc:"with the record's requester, number, title and service filled in"`
+	Note    bool         `json:"note,omitempty" doc:"it is an internal note"`
+	Changes []ChangeWish `json:"changes" doc:"the accompanying edits, which the client must send"`
+	Says    []string     `json:"says" doc:"a description of each edit"`
 }
 
-// ReadyReplies are those for one record.
+// CannedResponses lists the canned responses for one record.
 type ReadyReplies struct {
 	Replies []ReadyReply `json:"replies"`
 }
 
-func (s *Server) registerReplies(router huma.API) {
-	Handle(router, http.MethodGet, "/records/{id}/replies", "ready-replies", "Texts that people send often, filled in for a record", s.readyReplies)
+func (s *Server) registerCannedResponses(router huma.API) {
+	Handle(router, http.MethodGet, "/records/{id}/replies", "ready-replies", "Texts that people send often, filled in for a record", s.listCannedResponses)
 }
 
-func (s *Server) readyReplies(ctx context.Context, in *ByID) (*Body[ReadyReplies], error) {
+func (s *Server) listCannedResponses(ctx context.Context, in *ByID) (*Body[ReadyReplies], error) {
 	v, state, err := s.LoadRecord(ctx, "api.readyReplies", in.ID)
 	if err != nil {
 		return nil, err
 	}
 	all := ReadyReplies{Replies: []ReadyReply{}}
-	said := wordFor(v, state)
+	resolve := placeholderResolver(v, state)
 	for _, reply := range cannedResponses(v, state.Kind) {
-		reply.Text, reply.Says = automation.Fill(strings.TrimSpace(reply.Text), said), changesSaid(v, state.Kind, reply.Changes)
+		reply.Text, reply.Says = automation.Fill(strings.TrimSpace(reply.Text), resolve), describeMutations(v, state.Kind, reply.Changes)
 		all.Replies = append(all.Replies, reply)
 	}
 	return Respond(all, nil)
 }
 
-// replyMutations gives what a ready text says on a record, and what it changes there.
-func replyMutations(v *Services, kind *record.Kind, state *record.State, key string) ([]record.Mutation, error) {
+// cannedResponseMutations returns the mutations that apply a canned response's edits and append its text.
+func cannedResponseMutations(v *Services, kind *record.Kind, state *record.State, key string) ([]record.Mutation, error) {
 	const op = "api.sending"
 	replies := cannedResponses(v, kind.Name)
 	at := slices.IndexFunc(replies, func(reply ReadyReply) bool { return reply.Key == key })
@@ -59,7 +59,7 @@ func replyMutations(v *Services, kind *record.Kind, state *record.State, key str
 	}
 	var mutations []record.Mutation
 	for i := range replies[at].Changes {
-		mutation, err := v.mutationOf(kind, &replies[at].Changes[i])
+		mutation, err := v.parseMutation(kind, &replies[at].Changes[i])
 		if err != nil {
 			return nil, err
 		}
@@ -69,14 +69,14 @@ func replyMutations(v *Services, kind *record.Kind, state *record.State, key str
 	if replies[at].Note {
 		list = trait.FieldNotes
 	}
-	text := automation.Fill(strings.TrimSpace(replies[at].Text), wordFor(v, state))
+	text := automation.Fill(strings.TrimSpace(replies[at].Text), placeholderResolver(v, state))
 	return append(mutations, record.Mutation{
 		Op: record.OpAppend, Field: list, Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(text)}),
 	}), nil
 }
 
-// wordFor gives what a text can say of its record, by the placeholder, and who writes it.
-func wordFor(v *Services, state *record.State) func(placeholder string) string {
+// placeholderResolver returns a function that resolves template placeholders for a record and the actor.
+func placeholderResolver(v *Services, state *record.State) func(placeholder string) string {
 	words := v.Desk.Automation().Words(state)
 	return func(placeholder string) string {
 		switch placeholder {
@@ -91,24 +91,24 @@ func wordFor(v *Services, state *record.State) func(placeholder string) string {
 	}
 }
 
-// changesSaid puts the changes of a reply into words: "Status: On hold".
-func changesSaid(v *Services, kindName string, changes []ChangeWish) []string {
-	said := []string{}
+// describeMutations returns one line for each mutation, such as "Status: On hold".
+func describeMutations(v *Services, kindName string, changes []ChangeWish) []string {
+	lines := []string{}
 	kind, known := v.Kinds.Kind(kindName)
 	if !known {
-		return said
+		return lines
 	}
 	for _, change := range changes {
 		name, value := change.Field, change.Value
 		if change.Op == string(record.OpTransition) {
-			name, value = lifeCycle(kind), change.To
+			name, value = stateField(kind), change.To
 		}
 		definition, _ := kind.Field(name)
 		text, _ := value.(string)
-		if id, found := v.referencedIn(kindName, "", name, text); found {
+		if id, found := v.resolveReference(kindName, "", name, text); found {
 			text = v.Desk.NameOf(id)
 		}
-		said = append(said, definition.Label+": "+v.Label(kindName, name, text))
+		lines = append(lines, definition.Label+": "+v.Label(kindName, name, text))
 	}
-	return said
+	return lines
 }

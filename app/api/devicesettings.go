@@ -7,23 +7,23 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 )
 
-// SitesWish says for which sites a device is.
+// DeviceSitesRequest assigns a device to sites.
 type SitesWish struct {
-	Site  string   `json:"site" minLength:"1" maxLength:"32" doc:"the code of the site where it stands"`
+	Site  string   `json:"site" minLength:"1" maxLength:"32" doc:"the code of the device's home site"`
 	Sites []string `json:"sites" maxItems:"7" doc:"codes of further sites whose data it receives"`
 }
 
-// AddressWish says where a node is reached.
+// NodeAddressRequest sets the address of a node.
 type AddressWish struct {
 	Address string `json:"address" minLength:"3" maxLength:"255" doc:"host:port"`
 }
 
-// NameWish says what a device is called.
+// RenameDeviceRequest sets the name of a device.
 type NameWish struct {
 	Name string `json:"name" minLength:"1" maxLength:"64"`
 }
 
-func (s syncRoutes) registerStanding(router huma.API) {
+func (s syncRoutes) registerDeviceSettings(router huma.API) {
 	Handle(
 		router,
 		http.MethodPut,
@@ -32,7 +32,7 @@ func (s syncRoutes) registerStanding(router huma.API) {
 		"Say for which sites a device is; it joins and leaves them while it runs",
 		s.setSites,
 	)
-	Handle(router, http.MethodPut, "/sync/devices/{id}/name", "rename-device", "Say what a device is called", s.rename)
+	Handle(router, http.MethodPut, "/sync/devices/{id}/name", "rename-device", "Say what a device is called", s.renameDevice)
 	Handle(router, http.MethodPut, "/sync/members/{id}/address", "set-member-address", "Say where a node of the group is reached from now on", s.setAddress)
 }
 
@@ -58,7 +58,7 @@ type nameInput struct {
 	Body NameWish
 }
 
-func (s syncRoutes) rename(ctx context.Context, in *nameInput) (*Body[Devices], error) {
+func (s syncRoutes) renameDevice(ctx context.Context, in *nameInput) (*Body[Devices], error) {
 	v, err := s.Services("api.rename")
 	if err != nil {
 		return nil, err

@@ -13,20 +13,20 @@ import (
 	"holdfast/backend/format/tabular"
 )
 
-// paperRowsMax bounds a list on paper: a few hundred pages, which nobody reads either.
-const paperRowsMax = 10_000
+// maxPDFRows limits a list in a PDF to a few hundred pages.
+const maxPDFRows = 10_000
 
-// landscapeColumns is from how many columns on a page lies on its side.
+// landscapeColumns is the number of columns from which a page is in landscape format.
 const landscapeColumns = 5
 
-// sheet gathers a table for a document.
-type sheet struct {
+// pdfTableWriter is a tabular.Writer that collects rows for a PDF.
+type pdfTableWriter struct {
 	reader Localizer
 	table  pdf.Table
 }
 
-// Write takes the headings first, then row after row.
-func (s *sheet) Write(cells []tabular.Cell) error {
+// Write adds a row. The first row holds the headings.
+func (s *pdfTableWriter) Write(cells []tabular.Cell) error {
 	row := make([]string, len(cells))
 	for i, cell := range cells {
 		switch {
@@ -49,20 +49,20 @@ func (s *sheet) Write(cells []tabular.Cell) error {
 	return nil
 }
 
-// Close has nothing to do: whoever gathered the table lays it out.
-func (s *sheet) Close() error { return nil }
+// Close does nothing, because the caller renders the table.
+func (s *pdfTableWriter) Close() error { return nil }
 
-// listPaper answers with a list as a document, exactly as it is chosen.
-func listPaper(
+// exportListPDF responds with the given records and columns as a PDF. It fails with fault.Invalid above maxPDFRows.
+func exportListPDF(
 	ctx context.Context, v *Services, kind *record.Kind, in *exportRecordsInput, columns []tableColumn, ids []record.ID, reader Localizer,
 ) (*huma.StreamResponse, error) {
-	if len(ids) > paperRowsMax {
+	if len(ids) > maxPDFRows {
 		return nil, ProblemFrom(fault.Newf(
-			fault.Invalid, "api.listPaper", "These are %d records, and paper holds %d. Narrow the list down, or save it as a workbook.", len(ids), paperRowsMax,
+			fault.Invalid, "api.listPaper", "These are %d records, and paper holds %d. Narrow the list down, or save it as a workbook.", len(ids), maxPDFRows,
 		))
 	}
-	gathered := &sheet{reader: reader}
-	if err := writeTable(ctx, v, gathered, columns, ids, reader); err != nil {
+	collected := &pdfTableWriter{reader: reader}
+	if err := writeTable(ctx, v, collected, columns, ids, reader); err != nil {
 		return nil, ProblemFrom(err)
 	}
 	title := cmp.Or(in.Title, reader.Translate(kind.Label))
@@ -73,6 +73,6 @@ func listPaper(
 	letter.Landscape = len(columns) >= landscapeColumns
 	p := pdf.New(letter)
 	p.Title("", title)
-	p.Table(gathered.table)
+	p.Table(collected.table)
 	return DownloadPDF(title, p)
 }

@@ -17,7 +17,7 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// ConflictView is a field that holds more than one value.
+// ConflictView is a field with conflicting concurrent values.
 type ConflictView struct {
 	Record Ref      `json:"record"`
 	Field  string   `json:"field"`
@@ -26,11 +26,11 @@ type ConflictView struct {
 	Rule   string   `json:"rule" enum:"register,text,set,list,counter,state,number,unique"`
 	Shown  Held     `json:"shown"`
 	Others []Held   `json:"others"`
-	Seen   []string `json:"seen" doc:"hand it back with the change that settles the conflict"`
+	Seen   []string `json:"seen" doc:"send it back with the edit that resolves the conflict"`
 	Mine   bool     `json:"mine"`
 }
 
-// Review is what waits for a person's decision.
+// ConflictReview lists the sync conflicts and parked edits that need a decision.
 type Review struct {
 	Conflicts []ConflictView `json:"conflicts"`
 	Parked    []Parked       `json:"parked"`
@@ -41,12 +41,12 @@ type reviewInput struct {
 	Mine bool `query:"mine"`
 }
 
-func (s *Server) registerReview(router huma.API) {
-	Handle(router, http.MethodGet, "/conflicts", "list-conflicts", "Fields with several values and edits that could not be applied", s.review)
-	Handle(router, http.MethodGet, "/history", "history", "The newest changes over all records", s.newest)
+func (s *Server) registerConflicts(router huma.API) {
+	Handle(router, http.MethodGet, "/conflicts", "list-conflicts", "Fields with several values and edits that could not be applied", s.listConflicts)
+	Handle(router, http.MethodGet, "/history", "history", "The newest changes over all records", s.listRecentActivity)
 }
 
-func (s *Server) review(ctx context.Context, in *reviewInput) (*Body[Review], error) {
+func (s *Server) listConflicts(ctx context.Context, in *reviewInput) (*Body[Review], error) {
 	v, err := s.Services("api.review")
 	if err != nil {
 		return nil, err
@@ -70,13 +70,13 @@ func (s *Server) review(ctx context.Context, in *reviewInput) (*Body[Review], er
 	return Respond(review, nil)
 }
 
-// conflictedField is a field of a record that holds more than one value.
+// conflictedField is a field of a record with conflicting values.
 type conflictedField struct {
 	state      *record.State
 	definition record.Definition
 }
 
-// conflictedFields gives the fields that hold several values, of every record whose kind is known.
+// conflictedFields returns the conflicting fields of all records of known kinds.
 func conflictedFields(ctx context.Context, v *Services) ([]conflictedField, error) {
 	ids, err := v.Store.Conflicted(ctx)
 	if err != nil {
@@ -88,7 +88,7 @@ func conflictedFields(ctx context.Context, v *Services) ([]conflictedField, erro
 		if err != nil {
 			return nil, err
 		}
-		if state == nil || sitemove.MovedTo(state) != "" { // what stays of a moved ticket has nothing left to decide
+		if state == nil || sitemove.MovedTo(state) != "" { // the stub of a moved ticket needs no decision
 			continue
 		}
 		kind, known := v.Kinds.Kind(state.Kind)
@@ -107,36 +107,39 @@ func conflictView(v *Services, one conflictedField) ConflictView {
 	field := state.Fields[definition.Name]
 	view := ConflictView{
 		Record: *v.Ref(state.ID), Field: definition.Name, Label: definition.Label, Type: string(definition.Type), Rule: string(definition.Rule),
-		Shown: v.held(state.Kind, definition, field.Values[0]), Seen: editIDs(field.Seen()),
+		Shown: v.concurrentValue(state.Kind, definition, field.Values[0]), Seen: formatEditIDs(field.Seen()),
 	}
 	for _, held := range field.Values {
-		view.Mine = view.Mine || v.origin(held).Author == v.Actor.Person
+		view.Mine = view.Mine || v.resolveOrigin(held).Author == v.Actor.Person
 	}
 	for _, other := range field.Conflicts() {
-		view.Others = append(view.Others, v.held(state.Kind, definition, other))
+		view.Others = append(view.Others, v.concurrentValue(state.Kind, definition, other))
 	}
 	return view
 }
 
+// ParkedEdits returns the parked edits of a record, except quarantined ones.
 func (v *Services) ParkedEdits(ctx context.Context, id record.ID) ([]Parked, error) {
 	return parkedViews(ctx, v, func(p store.ParkedEdit) bool {
-		return !quarantined(p) && slices.ContainsFunc(p.Edit.Mutations, func(m record.Mutation) bool { return m.Record == id })
+		return !isQuarantined(p) && slices.ContainsFunc(p.Edit.Mutations, func(m record.Mutation) bool { return m.Record == id })
 	})
 }
 
-// reviewableEdits gives the parked edits that this person decides on: those of compromised devices are for whoever may shut devices out.
+// reviewableEdits returns the parked edits that the actor can review. Edits from compromised devices need permission to revoke devices.
 func reviewableEdits(ctx context.Context, v *Services) ([]Parked, error) {
 	may, err := v.Desk.May(v.Actor.Person, []string{policy.DeviceRevoke})
 	if err != nil {
 		return nil, err
 	}
-	return parkedViews(ctx, v, func(p store.ParkedEdit) bool { return may[policy.DeviceRevoke] || !quarantined(p) })
+	return parkedViews(ctx, v, func(p store.ParkedEdit) bool { return may[policy.DeviceRevoke] || !isQuarantined(p) })
 }
 
-func quarantined(p store.ParkedEdit) bool {
+// isQuarantined reports whether an edit was parked because its device is compromised.
+func isQuarantined(p store.ParkedEdit) bool {
 	return p.Outcome.Reason != nil && p.Outcome.Reason.Code == desk.DeviceCompromised
 }
 
+// parkedViews calls keep for every parked edit and returns views of those that it accepts.
 func parkedViews(ctx context.Context, v *Services, keep func(store.ParkedEdit) bool) ([]Parked, error) {
 	views := []Parked{}
 	for cursor, first := "", true; first || cursor != ""; first = false {
@@ -166,8 +169,8 @@ func parkedViews(ctx context.Context, v *Services, keep func(store.ParkedEdit) b
 func parkedView(v *Services, parked store.ParkedEdit) Parked {
 	view := Parked{
 		Edit: parked.Edit.ID.String(), Record: *v.Ref(parked.Edit.Mutations[0].Record), Action: parked.Edit.Action,
-		By: v.Ref(parked.Edit.Author), At: parked.Edit.Time.Time(), Device: v.device(parked.Edit.ID.Device).Name,
-		Texts: textsOf(v, parked.Edit), Mine: parked.Edit.Author == v.Actor.Person,
+		By: v.Ref(parked.Edit.Author), At: parked.Edit.Time.Time(), Device: v.deviceName(parked.Edit.ID.Device).Name,
+		Texts: typedTexts(v, parked.Edit), Mine: parked.Edit.Author == v.Actor.Person,
 	}
 	view.Kept = slices.ContainsFunc(parked.Outcome.Writes, func(w record.Write) bool { return w.Field == record.FieldNotes })
 	if parked.Outcome.Reason != nil {
@@ -176,23 +179,23 @@ func parkedView(v *Services, parked store.ParkedEdit) Parked {
 	return view
 }
 
-type newestInput struct {
+type recentActivityInput struct {
 	Limit int `query:"limit" default:"50" minimum:"1" maximum:"200"`
 }
 
-// NewestChange is a change together with its record.
+// ActivityEntry is a history entry with its record.
 type NewestChange struct {
 	ChangeView
 	Record Ref `json:"record"`
 }
 
-// Newest are the newest changes over all records, newest first.
+// RecentActivity lists the newest history entries of all records, newest first.
 type Newest struct {
 	Changes []NewestChange `json:"changes"`
 }
 
-// quietKinds returns the kinds whose edits tell people nothing.
-func quietKinds(v *Services) []string {
+// kindsHiddenFromActivity returns the kinds whose edits are of no interest to users.
+func kindsHiddenFromActivity(v *Services) []string {
 	kinds := append(v.Kinds.Having(trait.Clerical), desk.Repository, identity.Device, identity.Invite)
 	for kind, presenter := range v.Extensions.kinds {
 		if presenter.HiddenFromActivity {
@@ -202,20 +205,20 @@ func quietKinds(v *Services) []string {
 	return kinds
 }
 
-// newest looks into the histories of the records that changed last.
-func (s *Server) newest(ctx context.Context, in *newestInput) (*Body[Newest], error) {
+// listRecentActivity merges the histories of the most recently edited records.
+func (s *Server) listRecentActivity(ctx context.Context, in *recentActivityInput) (*Body[Newest], error) {
 	v, err := s.Services("api.newest")
 	if err != nil {
 		return nil, err
 	}
 	newest := Newest{Changes: []NewestChange{}}
-	for _, row := range v.Tables.Newest(min(in.Limit, limit.PageRowsMax), quietKinds(v)...) {
+	for _, row := range v.Tables.Newest(min(in.Limit, limit.PageRowsMax), kindsHiddenFromActivity(v)...) {
 		changes, err := v.Store.History(ctx, row.ID)
 		if err != nil {
 			return nil, err
 		}
 		for i := range changes {
-			newest.Changes = append(newest.Changes, NewestChange{changeView(v, row.Kind, &changes[i]), *v.Ref(row.ID)})
+			newest.Changes = append(newest.Changes, NewestChange{historyEntry(v, row.Kind, &changes[i]), *v.Ref(row.ID)})
 		}
 	}
 	slices.SortStableFunc(newest.Changes, func(a, b NewestChange) int { return b.At.Compare(a.At) })
@@ -223,7 +226,8 @@ func (s *Server) newest(ctx context.Context, in *newestInput) (*Body[Newest], er
 	return Respond(newest, nil)
 }
 
-// EditsSinceDecision gives what a decision on a record did not see: the given one, or the last that was applied.
+// EditsSinceDecision returns the field changes that a decision on a record did not take into account. If decision is nil, it uses the
+// last applied one.
 func (v *Services) EditsSinceDecision(ctx context.Context, id record.ID, kind string, decision *record.Edit) ([]DifferenceView, error) {
 	if !v.Desk.Approvals().Judged(kind) {
 		return nil, nil

@@ -15,14 +15,14 @@ import (
 	"holdfast/backend/service/metrics"
 )
 
-// Reader says for whom a document is written.
+// LocaleParams holds the query parameters that select a document's language, time zone and label overrides.
 type Reader struct {
-	Language string   `query:"language" enum:"en,de" default:"en" doc:"of the dates, and of what the document says itself"`
-	Zone     string   `query:"zone" doc:"of the times, such as Europe/Berlin; the site's zone when it is left out"`
-	Words    []string `query:"words,explode" doc:"what stands in place of the program's own words, such as In progress=In Bearbeitung"`
+	Language string   `query:"language" enum:"en,de" default:"en" doc:"the language of dates and built-in texts"`
+	Zone     string   `query:"zone" doc:"the time zone, such as Europe/Berlin; defaults to the site's"`
+	Words    []string `query:"words,explode" doc:"replacements for built-in labels, such as In progress=In Bearbeitung"`
 }
 
-// Localizer is how a document talks to its reader.
+// Localizer translates texts and formats dates and numbers for a document's reader.
 type Localizer struct {
 	German    bool
 	Location  *time.Location
@@ -35,7 +35,7 @@ func (in *Reader) Localizer(v *Services) (Localizer, error) {
 	return s, err
 }
 
-// ParseOverrides reads pairs such as In progress=In Bearbeitung.
+// ParseOverrides parses label replacements such as "In progress=In Bearbeitung".
 func ParseOverrides(pairs []string) map[string]string {
 	words := map[string]string{}
 	for _, pair := range pairs {
@@ -46,25 +46,25 @@ func ParseOverrides(pairs []string) map[string]string {
 	return words
 }
 
-// Translate gives one of the program's words as the reader knows it.
+// Translate returns the override or translation of a built-in text, or the text itself if there is none.
 func (s Localizer) Translate(word string) string {
-	if own := s.Overrides[word]; own != "" {
-		return own
+	if override := s.Overrides[word]; override != "" {
+		return override
 	}
 	if s.German {
-		return cmp.Or(inGerman[word], word)
+		return cmp.Or(germanMessages[word], word)
 	}
 	return word
 }
 
-// Override gives a word as the reader asked for it, and nothing else: tables are read back by programs.
+// Override applies only the requested overrides and does not translate, because programs read exported tables back.
 func (s Localizer) Override(word string) string { return cmp.Or(s.Overrides[word], word) }
 
 func (s Localizer) DateTime(at time.Time) string { return pdf.Moment(at.In(s.Location), s.German) }
 
 func (s Localizer) Date(at time.Time) string { return pdf.Day(at.In(s.Location), s.German) }
 
-// TimeOfDay gives the time of a day, and its date where it is another day than the one given.
+// TimeOfDay formats a time of day. It adds the date if that differs from day, and returns a dash for no time.
 func (s Localizer) TimeOfDay(at *time.Time, day time.Time) string {
 	switch {
 	case at == nil || at.IsZero():
@@ -75,7 +75,7 @@ func (s Localizer) TimeOfDay(at *time.Time, day time.Time) string {
 	return at.In(s.Location).Format("15:04")
 }
 
-// Duration gives minutes as people say them.
+// Duration formats minutes, such as "1 h 30 min". It returns a dash for zero.
 func (s Localizer) Duration(minutes int64) string {
 	if minutes == 0 {
 		return "–"
@@ -87,7 +87,7 @@ func (s Localizer) Duration(minutes int64) string {
 	return strings.TrimSuffix(strconv.FormatInt(minutes/60, 10)+" h "+rest, " 0 min")
 }
 
-// Minutes is span for what may well take no time.
+// Minutes is like Duration, but formats zero as "0 min".
 func (s Localizer) Minutes(minutes int) string {
 	if minutes == 0 {
 		return "0 min"
@@ -96,19 +96,19 @@ func (s Localizer) Minutes(minutes int) string {
 }
 
 func (s Localizer) Number(value float64, decimals int) string {
-	tongue := language.English
+	tag := language.English
 	if s.German {
-		tongue = language.German
+		tag = language.German
 	}
-	return message.NewPrinter(tongue).Sprintf("%.*f", decimals, value)
+	return message.NewPrinter(tag).Sprintf("%.*f", decimals, value)
 }
 
-// Translatef is say for words with facts in them.
-func (s Localizer) Translatef(words string, facts ...any) string {
-	return fmt.Sprintf(s.Translate(words), facts...)
+// Translatef translates a format string and fills in its arguments.
+func (s Localizer) Translatef(words string, args ...any) string {
+	return fmt.Sprintf(s.Translate(words), args...)
 }
 
-// Period names the last day that is in it.
+// Period formats a period with its first and last included days.
 func (s Localizer) Period(p metrics.Period) string {
 	last := s.Date(p.To.Add(-time.Millisecond))
 	if p.From.IsZero() {
@@ -117,7 +117,7 @@ func (s Localizer) Period(p metrics.Period) string {
 	return strings.Join(slices.Compact([]string{s.Date(p.From), last}), " – ")
 }
 
-// DateTimeWithZone is moment with its zone, for who reads it elsewhere.
+// DateTimeWithZone is like DateTime and adds the time zone, for readers in other zones.
 func (s Localizer) DateTimeWithZone(at time.Time) string {
 	return s.DateTime(at) + " " + s.Location.String()
 }
@@ -126,9 +126,9 @@ func (s Localizer) Percent(share *float64) string {
 	if share == nil {
 		return "–"
 	}
-	figure := strconv.FormatFloat(*share, 'f', 3, 64) + " %"
+	text := strconv.FormatFloat(*share, 'f', 3, 64) + " %"
 	if s.German {
-		return strings.Replace(figure, ".", ",", 1)
+		return strings.Replace(text, ".", ",", 1)
 	}
-	return figure
+	return text
 }

@@ -14,42 +14,42 @@ import (
 	"holdfast/backend/service/task"
 )
 
-// Words gives what the published configuration calls things. It is immutable.
+// PublishedConfig gives access to the published configuration. It is immutable.
 type Words interface {
 	// Configuration returns the published configuration. An area reads its own section from it with the accessor of its config package.
 	Configuration() *config.Configuration
-	// Choices gives the keys that a field of a kind takes, in the order to show; nil for a field that takes any.
+	// Choices returns a field's options in display order, or nil if the field accepts any value.
 	Choices(kind, field string) []Choice
 	// Templates gives the templates for new records of a kind.
 	Templates(kind string) []FormTemplate
-	// Tasks gives what has to be done for a record that is made by a template.
+	// Tasks returns the tasks that a template creates with a record.
 	Tasks(kind, template string) []task.Planned
-	// Replies gives the texts that people send often, for records of a kind.
+	// CannedResponses returns the canned responses for a kind.
 	Replies(kind string) []ReadyReply
-	// Macros gives what people do to records by one key. Nobody may change them.
+	// Macros returns the configured macros. The caller must not modify them.
 	Macros() []automation.Macro
-	// Forms gives what people fill in to ask for something. Nobody may change them.
+	// Forms returns the request forms. The caller must not modify them.
 	Forms() []form.Form
-	// Dashboards gives those of the configuration. Nobody may change them.
+	// Dashboards returns the configured dashboards. The caller must not modify them.
 	Dashboards() []metrics.Dashboard
-	// Clockwork changes with whatever gives tickets other phases or clocks.
+	// SLAFingerprint changes whenever a setting that affects the phases or SLA clocks of tickets changes.
 	Clockwork() string
-	// Calendar gives a calendar by its key; nil, which is always open, for any other.
+	// Calendar returns the calendar with a key. For an unknown key it returns nil, which is always open.
 	Calendar(key string) *sla.Calendar
-	// Letterhead gives what stands above documents; an empty organisation where the configuration says nothing.
+	// Letterhead returns the header of documents. organisation is empty if none is configured.
 	Letterhead() (organisation string, lines []string)
-	// Agreements gives within which time a team has agreed to be done with its tickets.
+	// Agreements returns the resolution targets agreed with the team that isTeam matches.
 	Agreements(isTeam func(file, name string) bool) []AgreedTarget
 }
 
-// Choices gives the keys of a field; categories that the site keeps itself come after those of the configuration.
+// Choices returns a field's options. Categories that the site maintains as records follow the configured ones.
 func (v *Services) Choices(kind, field string) []Choice {
 	choices := slices.Clone(v.Config.Words().Choices(kind, field))
-	if states, ok := v.states(kind, field); ok {
+	if states, ok := v.stateChoices(kind, field); ok {
 		return states
 	}
 	if source := v.presenter(kind).ChoiceKinds[field]; source != "" {
-		for _, title := range v.titles(source) {
+		for _, title := range v.recordTitles(source) {
 			if !slices.ContainsFunc(choices, func(c Choice) bool { return c.Key == title }) {
 				choices = append(choices, Choice{Key: title, Label: title})
 			}
@@ -58,18 +58,18 @@ func (v *Services) Choices(kind, field string) []Choice {
 	return choices
 }
 
-// holdsState reports whether a field holds the workflow state of a kind. "status" stands for that field in every kind.
-func holdsState(v *Services, kind, field string) bool {
+// isStateField reports whether a field holds the workflow state of a kind. "status" stands for that field in every kind.
+func isStateField(v *Services, kind, field string) bool {
 	if field == trait.FieldStatus {
 		return true
 	}
 	definition, known := v.Kinds.Kind(kind)
-	return known && field != "" && field == lifeCycle(definition)
+	return known && field != "" && field == stateField(definition)
 }
 
-// states gives the states of a life cycle as choices.
-func (v *Services) states(kind, field string) ([]Choice, bool) {
-	if !holdsState(v, kind, field) {
+// stateChoices returns the workflow states as choices, and whether field holds the workflow state.
+func (v *Services) stateChoices(kind, field string) ([]Choice, bool) {
+	if !isStateField(v, kind, field) {
 		return nil, false
 	}
 	machine, ok := v.Desk.Machine(kind)
@@ -83,7 +83,7 @@ func (v *Services) states(kind, field string) ([]Choice, bool) {
 	return choices, true
 }
 
-func (v *Services) titles(kind string) []string {
+func (v *Services) recordTitles(kind string) []string {
 	page, err := v.Tables.For(kind).List(query.Request{Order: query.OrderTitle, Limit: 200})
 	if err != nil {
 		return nil
@@ -95,9 +95,9 @@ func (v *Services) titles(kind string) []string {
 	return titles
 }
 
-// Label gives the words for a key; the key itself when nothing says otherwise.
+// Label returns the label of a choice or state, or the key itself if it has none.
 func (v *Services) Label(kind, field, key string) string {
-	if machine, ok := v.Desk.Machine(kind); ok && holdsState(v, kind, field) {
+	if machine, ok := v.Desk.Machine(kind); ok && isStateField(v, kind, field) {
 		return cmp.Or(machine.Label(key), key)
 	}
 	for _, choice := range v.Config.Words().Choices(kind, field) {
@@ -111,7 +111,7 @@ func (v *Services) Label(kind, field, key string) string {
 func (v *Services) Templates(kind string) []FormTemplate {
 	templates := append([]FormTemplate{}, v.Config.Words().Templates(kind)...)
 	for _, template := range templates {
-		withRecordIDs(v, kind, template.File, template.Fields)
+		resolveRecordIDs(v, kind, template.File, template.Fields)
 	}
 	return templates
 }
@@ -129,8 +129,8 @@ func (v *Services) SiteName(code string) string {
 	return code
 }
 
-// icon gives the name of the picture of a key; "" where it has none.
-func (v *Services) icon(kind, field, key string) string {
+// choiceIcon returns the icon name of a choice, or "" if it has none.
+func (v *Services) choiceIcon(kind, field, key string) string {
 	for _, choice := range v.Config.Words().Choices(kind, field) {
 		if choice.Key == key {
 			return choice.Icon

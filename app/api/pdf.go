@@ -23,23 +23,24 @@ import (
 
 const MediaPDF = "application/pdf"
 
+// PDFInput is the input of an operation that returns a record as a PDF.
 type PDFInput struct {
 	ByID
 	Reader
-	Notes bool `query:"notes" doc:"with internal notes, for colleagues"`
+	Notes bool `query:"notes" doc:"include internal notes"`
 }
 
-type runbookPaperInput struct {
+type runbookPDFInput struct {
 	Reader
-	Path string `query:"path" required:"true" doc:"of the runbook's file, such as runbooks/restore.md"`
+	Path string `query:"path" required:"true" doc:"the runbook's path, such as runbooks/restore.md"`
 }
 
-func (s *Server) registerPapers(router huma.API) {
-	HandleDownload(router, "/records/{id}/paper", "record-paper", "A record as a document to hand over", MediaPDF, s.recordPaper)
-	HandleDownload(router, "/runbooks/paper", "runbook-paper", "A runbook as a document to hand over", MediaPDF, s.runbookPaper)
+func (s *Server) registerPDFs(router huma.API) {
+	HandleDownload(router, "/records/{id}/paper", "record-paper", "A record as a document to hand over", MediaPDF, s.recordPDF)
+	HandleDownload(router, "/runbooks/paper", "runbook-paper", "A runbook as a document to hand over", MediaPDF, s.runbookPDF)
 }
 
-// DownloadPDF answers with a document. It is laid out before the answer begins, so that what is wrong can still be said.
+// DownloadPDF responds with a PDF. It renders the document before the response starts, so that errors can still be reported.
 func DownloadPDF(name string, p *pdf.Paper) (*huma.StreamResponse, error) {
 	var file bytes.Buffer
 	if err := p.Write(&file); err != nil {
@@ -48,7 +49,8 @@ func DownloadPDF(name string, p *pdf.Paper) (*huma.StreamResponse, error) {
 	return DownloadBytes(MediaPDF, attachment.Name(strings.TrimSpace(strings.ReplaceAll(name, "~", ""))+".pdf"), file.Bytes()), nil
 }
 
-// Letterhead gives what stands on a document about something of a site.
+// Letterhead returns the page header of a document. If the configuration has no complete letterhead, it uses the name and address of
+// the site, which defaults to the actor's.
 func (v *Services) Letterhead(title, site string, reader Localizer) (pdf.Letter, error) {
 	letter := pdf.Letter{Title: title, German: reader.German, Printed: v.Now().In(reader.Location)}
 	if letter.Organisation, letter.Address = v.Config.Words().Letterhead(); letter.Organisation != "" && len(letter.Address) > 0 {
@@ -67,7 +69,7 @@ func (v *Services) Letterhead(title, site string, reader Localizer) (pdf.Letter,
 	return letter, nil
 }
 
-// BeginPDF finds a record and begins its document.
+// BeginPDF loads a record and starts a PDF with its letterhead.
 func (s *Server) BeginPDF(ctx context.Context, op string, in *PDFInput) (*Services, *record.State, Localizer, *pdf.Paper, error) {
 	v, state, err := s.LoadRecord(ctx, op, in.ID)
 	if err != nil {
@@ -85,7 +87,7 @@ func (s *Server) BeginPDF(ctx context.Context, op string, in *PDFInput) (*Servic
 	return v, state, reader, pdf.New(letter), nil
 }
 
-func (s *Server) recordPaper(ctx context.Context, in *PDFInput) (*huma.StreamResponse, error) {
+func (s *Server) recordPDF(ctx context.Context, in *PDFInput) (*huma.StreamResponse, error) {
 	v, state, reader, p, err := s.BeginPDF(ctx, "api.recordPaper", in)
 	if err != nil {
 		return nil, ProblemFrom(err)
@@ -100,10 +102,10 @@ func (s *Server) recordPaper(ctx context.Context, in *PDFInput) (*huma.StreamRes
 		kind = &record.Kind{Name: state.Kind, Label: state.Kind}
 	}
 	p.Title(strings.TrimSpace(reader.Translate(kind.Label)+" "+v.NumberOf(state)), view.Title)
-	if !in.Notes { // people are mentioned mostly in notes
+	if !in.Notes { // mentions mostly come from internal notes
 		view.Fields = slices.DeleteFunc(view.Fields, func(field FieldView) bool { return field.Name == trait.FieldMentioned })
 	}
-	facts, texts := onPaper(v, kind, &view, reader)
+	facts, texts := pdfFields(v, kind, &view, reader)
 	p.Fields(facts)
 	for i, text := range texts {
 		if len(texts) > 1 || i > 0 {
@@ -123,7 +125,7 @@ func (s *Server) recordPaper(ctx context.Context, in *PDFInput) (*huma.StreamRes
 	if err != nil {
 		return nil, ProblemFrom(err)
 	}
-	conversationOnPaper(v, p, state, merged, reader, in.Notes)
+	printConversation(v, p, state, merged, reader, in.Notes)
 	var files []attachment.File
 	for _, one := range append([]*record.State{state}, merged...) {
 		if in.Notes {
@@ -141,27 +143,27 @@ func (s *Server) recordPaper(ctx context.Context, in *PDFInput) (*huma.StreamRes
 	return DownloadPDF(v.NumberOf(state)+" "+view.Title, p)
 }
 
-// inHouse are the fields that matter to whoever works on a record, and to nobody who is handed it.
-var inHouse = []string{
+// internalFields are only relevant to agents, and are omitted from a record's PDF.
+var internalFields = []string{
 	trait.FieldWatchers, trait.FieldImpact, trait.FieldUrgency, trait.FieldPriorityReason, trait.FieldReopenCount, trait.FieldForm, trait.FieldDeciders,
 	trait.FieldSourceNumber, record.FieldFormerNumbers, sitemove.FieldMovedAs, trait.FieldHeldUntil,
 	trait.FieldCallerName, "task_place",
 }
 
-// onPaper gives the short facts of a record and its texts, as far as somebody who is handed it wants them.
-func onPaper(v *Services, kind *record.Kind, view *RecordView, reader Localizer) (facts, texts []pdf.Field) {
+// pdfFields returns the fields to print for an outside reader, split into short values and long texts.
+func pdfFields(v *Services, kind *record.Kind, view *RecordView, reader Localizer) (facts, texts []pdf.Field) {
 	for _, field := range view.Fields {
 		definition, defined := kind.Field(field.Name)
-		value := shownTo(v, reader, definition, &field)
-		if !defined || value == "" || field.Name == kind.Title || slices.Contains(inHouse, field.Name) ||
+		value := localizeFieldValue(v, reader, definition, &field)
+		if !defined || value == "" || field.Name == kind.Title || slices.Contains(internalFields, field.Name) ||
 			v.Extensions.fieldHas(field.Name, Internal) || definition.Type == record.TypeEntry || definition.Type == record.TypeLink {
 			continue
 		}
-		said := pdf.Field{Name: reader.Translate(field.Label), Value: value}
+		printed := pdf.Field{Name: reader.Translate(field.Label), Value: value}
 		if definition.Type == record.TypeMarkdown {
-			texts = append(texts, said)
+			texts = append(texts, printed)
 		} else {
-			facts = append(facts, said)
+			facts = append(facts, printed)
 		}
 	}
 	facts = append(facts, pdf.Field{Name: reader.Translate("Created"), Value: reader.DateTime(view.CreatedAt)})
@@ -173,8 +175,8 @@ func onPaper(v *Services, kind *record.Kind, view *RecordView, reader Localizer)
 	return facts, texts
 }
 
-// shownTo gives a field's value in the reader's words.
-func shownTo(v *Services, reader Localizer, definition record.Definition, field *FieldView) string {
+// localizeFieldValue returns a field's display value in the reader's language and time zone.
+func localizeFieldValue(v *Services, reader Localizer, definition record.Definition, field *FieldView) string {
 	switch definition.Type {
 	case record.TypeInstant:
 		at, err := time.Parse(time.RFC3339, field.Display)
@@ -198,6 +200,7 @@ func shownTo(v *Services, reader Localizer, definition record.Definition, field 
 	return field.Display
 }
 
+// PrintTasks adds a record's tasks to a PDF as a checklist.
 func (v *Services) PrintTasks(p *pdf.Paper, state *record.State, reader Localizer) error {
 	list, err := taskList(v, state.ID)
 	if err != nil || len(list.Tasks) == 0 {
@@ -210,26 +213,28 @@ func (v *Services) PrintTasks(p *pdf.Paper, state *record.State, reader Localize
 		if task.StatusPhase != "open" && task.StatusPhase != "paused" {
 			box = "[x]"
 		}
-		text.WriteString("- " + box + " " + escaping.Replace(task.Title) + "\n")
+		text.WriteString("- " + box + " " + markdownEscaper.Replace(task.Title) + "\n")
 	}
 	p.Markdown(text.String(), false)
 	return nil
 }
 
-// escaping keeps what somebody typed into one line from being taken for Markdown.
-var escaping = strings.NewReplacer(`\`, `\\`, "*", `\*`, "_", `\_`, "`", "\\`", "[", `\[`, "<", `\<`, "~", `\~`)
+// markdownEscaper escapes plain text so that it is not interpreted as Markdown.
+var markdownEscaper = strings.NewReplacer(`\`, `\\`, "*", `\*`, "_", `\_`, "`", "\\`", "[", `\[`, "<", `\<`, "~", `\~`)
 
-func conversationOnPaper(v *Services, p *pdf.Paper, state *record.State, merged []*record.State, reader Localizer, notes bool) {
-	said := append(v.Conversation(state), v.MergedConversation(merged)...)
-	slices.SortStableFunc(said, CompareEntryTimes)
-	begun := false
-	for _, entry := range said {
+// printConversation adds the replies of a record and its merged tickets. If notes is true, it includes internal notes and retracted
+// entries.
+func printConversation(v *Services, p *pdf.Paper, state *record.State, merged []*record.State, reader Localizer, notes bool) {
+	entries := append(v.Conversation(state), v.MergedConversation(merged)...)
+	slices.SortStableFunc(entries, CompareEntryTimes)
+	hasHeading := false
+	for _, entry := range entries {
 		if (entry.Kind == "note" || entry.TakenBack) && !notes || entry.Text == "" {
 			continue
 		}
-		if !begun {
+		if !hasHeading {
 			p.Heading(reader.Translate("Conversation"))
-			begun = true
+			hasHeading = true
 		}
 		who := ""
 		if entry.By != nil {
@@ -246,7 +251,7 @@ func conversationOnPaper(v *Services, p *pdf.Paper, state *record.State, merged 
 	}
 }
 
-func (s *Server) runbookPaper(ctx context.Context, in *runbookPaperInput) (*huma.StreamResponse, error) {
+func (s *Server) runbookPDF(ctx context.Context, in *runbookPDFInput) (*huma.StreamResponse, error) {
 	const op = "api.runbookPaper"
 	v, err := s.Services(op)
 	if err != nil {
@@ -274,13 +279,13 @@ func (s *Server) runbookPaper(ctx context.Context, in *runbookPaperInput) (*huma
 	return DownloadPDF(runbooks[at].Title, p)
 }
 
-// LabelSheet gives one of paper.Sheets by its key.
+// LabelSheet returns the layout in pdf.Sheets with the given key, which must exist.
 func LabelSheet(key string) pdf.Sheet {
 	sheets := pdf.Sheets()
 	return sheets[slices.IndexFunc(sheets, func(s pdf.Sheet) bool { return s.Key == key })]
 }
 
-// Picture reads an attached picture; one that is not here leaves its caption, which says so.
+// Picture loads an attached image for a PDF. If the file is not on this device, it returns only a caption that says so.
 func (v *Services) Picture(file *attachment.File, caption string, reader Localizer) pdf.Picture {
 	content, err := v.Files.Open(file.Blob)
 	if err == nil {

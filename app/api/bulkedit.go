@@ -12,7 +12,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// ManyChoice says which records of a list are meant; it takes what the list's own address takes.
+// BulkSelection selects the records of a list. Its fields match the list's query parameters.
 type ManyChoice struct {
 	Kind   []string `json:"kind" minItems:"1"`
 	View   string   `json:"view,omitempty"`
@@ -23,23 +23,23 @@ type ManyChoice struct {
 
 type changeManyInput struct {
 	Body struct {
-		Records []string     `json:"records,omitempty" doc:"ids; or else all records of a list"`
-		List    *ManyChoice  `json:"list,omitempty" doc:"all records of a list, also of pages that nobody has seen"`
+		Records []string     `json:"records,omitempty" doc:"record ids; give either these or list"`
+		List    *ManyChoice  `json:"list,omitempty" doc:"selects all records of a list, on all its pages"`
 		Action  string       `json:"action,omitempty"`
 		Changes []ChangeWish `json:"changes,omitempty" doc:"as for one record; fields that a transition requires are filled only where empty"`
-		Reply   string       `json:"reply,omitempty" doc:"the key of a ready text that each gets with its own names filled in, and with what the text changes"`
-		Macro   string       `json:"macro,omitempty" doc:"the key of a macro whose changes and texts each gets"`
-		Dry     bool         `json:"dry,omitempty" doc:"tells what would happen, and changes nothing"`
+		Reply   string       `json:"reply,omitempty" doc:"the key of a canned response to apply to each record, with its placeholders filled in"`
+		Macro   string       `json:"macro,omitempty" doc:"the key of a macro to apply to each record"`
+		Dry     bool         `json:"dry,omitempty" doc:"report what would happen, and change nothing"`
 	}
 }
 
-// ManyChanged is what became of a change of many records.
+// BulkEditResult is the result of a bulk edit.
 type ManyChanged struct {
 	Changed int       `json:"changed"`
-	Same    int       `json:"same" doc:"records that were so already"`
+	Same    int       `json:"same" doc:"records that already had the values"`
 	Refused int       `json:"refused"`
-	Reasons []Refusal `json:"reasons" doc:"why records were left as they are, the most frequent reason first"`
-	Edits   []MadeOn  `json:"edits" doc:"the edits that were made, for taking them back"`
+	Reasons []Refusal `json:"reasons" doc:"why records were skipped, most frequent first"`
+	Edits   []MadeOn  `json:"edits" doc:"the edits that were made, for undoing them"`
 
 	Fields []FieldEffect `json:"fields" doc:"what happens to each field of the records that change"`
 }
@@ -55,15 +55,15 @@ type FieldEffect struct {
 	Kept     int    `json:"kept" doc:"records that keep their own value of a required field"`
 }
 
-// Refusal is a reason for which records were left as they are.
+// BulkRejection is a reason why a bulk edit skipped some records.
 type Refusal struct {
 	Code     string `json:"code"`
 	Sentence string `json:"sentence"`
 	Count    int    `json:"count"`
-	Records  []Ref  `json:"records" doc:"the first of them"`
+	Records  []Ref  `json:"records" doc:"the first affected records"`
 }
 
-// MadeOn is an edit of a record.
+// RecordEditRef identifies an edit and its record.
 type MadeOn struct {
 	Record string `json:"record"`
 	Edit   string `json:"edit"`
@@ -75,12 +75,12 @@ type takeBackInput struct {
 	}
 }
 
-func (s *Server) registerTogether(router huma.API) {
-	Handle(router, http.MethodPost, "/records/changes", "change-records", "Make one change on many records at once, or see what it would do", s.changeMany)
-	Handle(router, http.MethodPost, "/records/changes/undo", "undo-changes", "Take changes of many records back, but for what somebody changed since", s.undoMany)
+func (s *Server) registerBulkEdit(router huma.API) {
+	Handle(router, http.MethodPost, "/records/changes", "change-records", "Make one change on many records at once, or see what it would do", s.bulkEdit)
+	Handle(router, http.MethodPost, "/records/changes/undo", "undo-changes", "Take changes of many records back, but for what somebody changed since", s.undoBulkEdit)
 }
 
-func (s *Server) changeMany(ctx context.Context, in *changeManyInput) (*Body[ManyChanged], error) {
+func (s *Server) bulkEdit(ctx context.Context, in *changeManyInput) (*Body[ManyChanged], error) {
 	const op = "api.changeMany"
 	v, err := s.Services(op)
 	if err != nil {
@@ -93,11 +93,11 @@ func (s *Server) changeMany(ctx context.Context, in *changeManyInput) (*Body[Man
 	if len(in.Body.Changes) == 0 && in.Body.Reply == "" && in.Body.Macro == "" {
 		return nil, fault.New(fault.Invalid, op, "Say what is to change.")
 	}
-	macro, err := macroCalled(v, in.Body.Macro)
+	macro, err := findMacro(v, in.Body.Macro)
 	if err != nil {
 		return nil, err
 	}
-	var unfit []desk.Unfit
+	var rejected []desk.Unfit
 	intents := make([]desk.Intent, 0, len(ids))
 	for _, id := range ids {
 		state, err := v.Store.View(id)
@@ -105,30 +105,30 @@ func (s *Server) changeMany(ctx context.Context, in *changeManyInput) (*Body[Man
 			return nil, err
 		}
 		if state == nil || state.Archived {
-			continue // it went away while its author chose
+			continue // it was removed after the user selected it
 		}
 		kind, known := v.Kinds.Kind(state.Kind)
 		if !known {
-			continue // it is of a newer program
+			continue // its kind needs a newer version
 		}
 		var typed, preset []record.Mutation
 		for i := range in.Body.Changes {
-			wish := in.Body.Changes[i]
-			mutation, err := v.mutationOf(kind, &wish)
+			request := in.Body.Changes[i]
+			mutation, err := v.parseMutation(kind, &request)
 			if err != nil {
 				return nil, err
 			}
 			typed = append(typed, mutation)
 		}
 		if in.Body.Reply != "" {
-			if preset, err = replyMutations(v, kind, state, in.Body.Reply); err != nil {
+			if preset, err = cannedResponseMutations(v, kind, state, in.Body.Reply); err != nil {
 				return nil, err
 			}
 		}
 		if macro != nil {
-			done, err := v.Desk.Automation().MacroChanges(v.Actor, state, macro, wordFor(v, state))
+			done, err := v.Desk.Automation().MacroChanges(v.Actor, state, macro, placeholderResolver(v, state))
 			if err != nil {
-				unfit = append(unfit, desk.Unfit{Record: id, Why: err})
+				rejected = append(rejected, desk.Unfit{Record: id, Why: err})
 				continue
 			}
 			preset = append(preset, done...)
@@ -139,16 +139,16 @@ func (s *Server) changeMany(ctx context.Context, in *changeManyInput) (*Body[Man
 		intents = append(intents, intent)
 	}
 	result := &desk.Together{}
-	if len(intents) > 0 || len(unfit) == 0 {
+	if len(intents) > 0 || len(rejected) == 0 {
 		if result, err = v.Desk.ChangeTogether(ctx, v.Actor, intents, in.Body.Dry); err != nil {
 			return nil, err
 		}
 	}
-	result.Refused = append(result.Refused, unfit...)
+	result.Refused = append(result.Refused, rejected...)
 	return Respond(v.BulkResult(result), nil)
 }
 
-// SelectedIDs gives the records that a change of many is for.
+// SelectedIDs returns the records of a bulk operation. Exactly one of named and list must be given.
 func (v *Services) SelectedIDs(ctx context.Context, op string, named []string, list *ManyChoice) ([]record.ID, error) {
 	if (len(named) > 0) == (list != nil) {
 		return nil, fault.New(fault.Invalid, op, "Say which records are meant: either by their ids, or by a list that holds them.")
@@ -176,24 +176,25 @@ func ParseIDs(texts []string) ([]record.ID, error) {
 	return ids, nil
 }
 
-// refusedShown is how many records are named for one reason.
-const refusedShown = 20
+// maxRejectedShown is the most records listed for one reason.
+const maxRejectedShown = 20
 
+// BulkResult converts the desk's result to its JSON form, grouping the rejected records by reason.
 func (v *Services) BulkResult(result *desk.Together) ManyChanged {
 	view := ManyChanged{Changed: len(result.Changed), Same: result.Same, Refused: len(result.Refused), Reasons: []Refusal{}, Edits: []MadeOn{}}
 	view.Fields = fieldEffects(v, result.Fields)
-	places := map[string]int{}
-	for _, unfit := range result.Refused {
-		sentence := fault.SentenceOf(unfit.Why)
-		at, told := places[sentence]
-		if !told {
+	indexByReason := map[string]int{}
+	for _, rejected := range result.Refused {
+		sentence := fault.SentenceOf(rejected.Why)
+		at, seen := indexByReason[sentence]
+		if !seen {
 			at = len(view.Reasons)
-			places[sentence] = at
-			view.Reasons = append(view.Reasons, Refusal{Code: string(fault.CodeOf(unfit.Why)), Sentence: sentence, Records: []Ref{}})
+			indexByReason[sentence] = at
+			view.Reasons = append(view.Reasons, Refusal{Code: string(fault.CodeOf(rejected.Why)), Sentence: sentence, Records: []Ref{}})
 		}
 		reason := &view.Reasons[at]
 		reason.Count++
-		if ref := v.Ref(unfit.Record); ref != nil && len(reason.Records) < refusedShown {
+		if ref := v.Ref(rejected.Record); ref != nil && len(reason.Records) < maxRejectedShown {
 			reason.Records = append(reason.Records, *ref)
 		}
 	}
@@ -222,20 +223,20 @@ func fieldEffects(v *Services, effects []desk.FieldEffect) []FieldEffect {
 	return views
 }
 
-func (s *Server) undoMany(ctx context.Context, in *takeBackInput) (*Body[ManyChanged], error) {
+func (s *Server) undoBulkEdit(ctx context.Context, in *takeBackInput) (*Body[ManyChanged], error) {
 	const op = "api.undoMany"
 	v, err := s.Services(op)
 	if err != nil {
 		return nil, err
 	}
 	var intents []desk.Intent
-	var since []desk.Unfit
+	var rejected []desk.Unfit
 	for _, made := range in.Body.Edits {
 		id, err := ParseID(made.Record)
 		if err != nil {
 			return nil, err
 		}
-		edits, err := parseEdits([]string{made.Edit})
+		edits, err := parseEditIDs([]string{made.Edit})
 		if err != nil {
 			return nil, err
 		}
@@ -243,12 +244,12 @@ func (s *Server) undoMany(ctx context.Context, in *takeBackInput) (*Body[ManyCha
 		if err != nil {
 			return nil, err
 		}
-		intent, changed, err := v.Desk.TakingBack(id, edits[0], rows, v.derived)
+		intent, changed, err := v.Desk.TakingBack(id, edits[0], rows, v.isReadOnly)
 		if err != nil {
 			return nil, err
 		}
 		if changed != "" {
-			since = append(since, desk.Unfit{Record: id, Why: fault.New(CodeChangedSince, op, "Somebody changed this since, so it stays as it is.")})
+			rejected = append(rejected, desk.Unfit{Record: id, Why: fault.New(CodeChangedSince, op, "Somebody changed this since, so it stays as it is.")})
 			continue
 		}
 		if len(intent.Mutations) > 0 {
@@ -261,6 +262,6 @@ func (s *Server) undoMany(ctx context.Context, in *takeBackInput) (*Body[ManyCha
 			return nil, err
 		}
 	}
-	result.Refused = append(result.Refused, since...)
+	result.Refused = append(result.Refused, rejected...)
 	return Respond(v.BulkResult(result), nil)
 }

@@ -10,7 +10,7 @@ import (
 	"holdfast/backend/engine/store"
 )
 
-// WaitingEdit is a change that is not agreed yet.
+// PendingEdit is a tentative edit.
 type WaitingEdit struct {
 	Edit   string      `json:"edit"`
 	Record Ref         `json:"record"`
@@ -20,21 +20,21 @@ type WaitingEdit struct {
 	Device string      `json:"device"`
 	Texts  []TypedText `json:"texts" doc:"what was typed"`
 	Newer  bool        `json:"newer" doc:"made by a newer Holdfast; it is kept, and takes effect after an update"`
-	Lacks  []string    `json:"lacks" doc:"records that it changes and that nobody who is heard of here makes: it waits for them, and what its device did afterwards waits behind it. See give-up-changes"`
-	Behind string      `json:"behind,omitempty" doc:"the earlier change of the same device that it waits behind"`
+	Lacks  []string    `json:"lacks" doc:"missing records that it changes and that no known edit creates; they block it and all later edits of its device. See give-up-changes"`
+	Behind string      `json:"behind,omitempty" doc:"the earlier edit of the same device that blocks it"`
 }
 
-// Waiting are the changes that are not agreed yet, oldest first.
+// PendingEdits lists the tentative edits, oldest first.
 type Waiting struct {
 	Edits []WaitingEdit `json:"edits"`
 	Total int           `json:"total"`
 }
 
-type waitingInput struct {
+type pendingEditsInput struct {
 	Limit int `query:"limit" default:"100" minimum:"1" maximum:"1000"`
 }
 
-func (s syncRoutes) waiting(_ context.Context, in *waitingInput) (*Body[Waiting], error) {
+func (s syncRoutes) listPendingEdits(_ context.Context, in *pendingEditsInput) (*Body[Waiting], error) {
 	v, err := s.Services("api.waiting")
 	if err != nil {
 		return nil, err
@@ -42,12 +42,12 @@ func (s syncRoutes) waiting(_ context.Context, in *waitingInput) (*Body[Waiting]
 	return Respond(pendingEdits(v, in.Limit))
 }
 
-func pendingEdits(v *Services, most int) (Waiting, error) {
+func pendingEdits(v *Services, maxEdits int) (Waiting, error) {
 	waiting := Waiting{Edits: []WaitingEdit{}, Total: v.Store.PendingCount()}
 	for _, space := range v.Store.Spaces() {
 		stuck := map[record.Incarnation]string{}
-		for _, edit := range v.Store.PendingAfter(space, store.PendingCursor{}, most) {
-			view, err := waitingEdit(v, edit)
+		for _, edit := range v.Store.PendingAfter(space, store.PendingCursor{}, maxEdits) {
+			view, err := pendingEditView(v, edit)
 			if err != nil {
 				return waiting, err
 			}
@@ -58,34 +58,34 @@ func pendingEdits(v *Services, most int) (Waiting, error) {
 		}
 	}
 	slices.SortStableFunc(waiting.Edits, func(a, b WaitingEdit) int { return a.At.Compare(b.At) })
-	waiting.Edits = waiting.Edits[:min(len(waiting.Edits), most)]
+	waiting.Edits = waiting.Edits[:min(len(waiting.Edits), maxEdits)]
 	return waiting, nil
 }
 
-func waitingEdit(v *Services, edit *record.Edit) (WaitingEdit, error) {
+func pendingEditView(v *Services, edit *record.Edit) (WaitingEdit, error) {
 	view := WaitingEdit{
-		Edit: edit.ID.String(), Action: edit.Action, At: edit.Time.Time(), By: v.Ref(edit.Author), Device: v.device(edit.ID.Device).Name,
-		Newer: v.newer(edit), Texts: textsOf(v, edit), Lacks: []string{},
+		Edit: edit.ID.String(), Action: edit.Action, At: edit.Time.Time(), By: v.Ref(edit.Author), Device: v.deviceName(edit.ID.Device).Name,
+		Newer: v.isFromNewerVersion(edit), Texts: typedTexts(v, edit), Lacks: []string{},
 	}
 	if len(edit.Mutations) > 0 {
 		view.Record = *v.Ref(edit.Mutations[0].Record)
 	}
-	lacked, err := missingRecords(v, edit)
-	for _, id := range lacked {
+	missing, err := missingRecords(v, edit)
+	for _, id := range missing {
 		view.Lacks = append(view.Lacks, id.String())
 	}
 	return view, err
 }
 
-// newer reports whether an edit takes effect only once this program, or that of the nodes, is updated.
-func (v *Services) newer(edit *record.Edit) bool {
+// isFromNewerVersion reports whether an edit takes effect only after this program or the nodes are updated.
+func (v *Services) isFromNewerVersion(edit *record.Edit) bool {
 	return record.Newer(edit) || !v.Kinds.Understands(edit)
 }
 
-// missingRecords gives the records that an edit changes, that are not there, and that no edit which waits as well is about to make.
+// missingRecords returns the records that an edit changes but that neither exist nor are created by a tentative edit.
 func missingRecords(v *Services, edit *record.Edit) ([]record.ID, error) {
-	lacked, err := record.Lacks(v.Store, edit)
-	return slices.DeleteFunc(lacked, func(id record.ID) bool {
+	missing, err := record.Lacks(v.Store, edit)
+	return slices.DeleteFunc(missing, func(id record.ID) bool {
 		return slices.ContainsFunc(v.Store.PendingOf(id), func(other *record.Edit) bool { return other.Creates(id) })
 	}), err
 }
@@ -96,13 +96,13 @@ type giveUpInput struct {
 	}
 }
 
-func (s syncRoutes) giveUp(ctx context.Context, in *giveUpInput) (*Body[Waiting], error) {
+func (s syncRoutes) discardEdits(ctx context.Context, in *giveUpInput) (*Body[Waiting], error) {
 	const op = "api.giveUp"
 	v, err := s.Services(op)
 	if err != nil {
 		return nil, err
 	}
-	ids, err := parseEdits(in.Body.Edits)
+	ids, err := parseEditIDs(in.Body.Edits)
 	if err != nil {
 		return nil, err
 	}
@@ -115,11 +115,11 @@ func (s syncRoutes) giveUp(ctx context.Context, in *giveUpInput) (*Body[Waiting]
 		if edit == nil {
 			return nil, fault.New(fault.NotFound, op, "This change is not on this device any more. Somebody may have given it up already.")
 		}
-		lacked, err := missingRecords(v, edit)
+		missing, err := missingRecords(v, edit)
 		if err != nil {
 			return nil, err
 		}
-		if len(lacked) == 0 {
+		if len(missing) == 0 {
 			return nil, fault.New(fault.Conflict, op, "This change waits for nothing that is gone; it goes on by itself. Nothing was given up.")
 		}
 		edits = append(edits, edit)
@@ -127,11 +127,11 @@ func (s syncRoutes) giveUp(ctx context.Context, in *giveUpInput) (*Body[Waiting]
 	if err := v.Desk.GiveUp(ctx, v.Actor, edits); err != nil {
 		return nil, err
 	}
-	return Respond(pendingEdits(v, waitingShown))
+	return Respond(pendingEdits(v, pendingEditsShown))
 }
 
-// waitingShown is how many waiting changes an answer to giving some up shows.
-const waitingShown = 100
+// pendingEditsShown is the number of tentative edits in the response to discarding some.
+const pendingEditsShown = 100
 
 type retryInput struct {
 	Body struct {
@@ -139,14 +139,14 @@ type retryInput struct {
 	}
 }
 
-// retry makes a parked change anew.
-func (s syncRoutes) retry(ctx context.Context, in *retryInput) (*Body[Ref], error) {
+// retryEdit submits a parked edit again, against the record's current state.
+func (s syncRoutes) retryEdit(ctx context.Context, in *retryInput) (*Body[Ref], error) {
 	const op = "api.retry"
 	v, err := s.Services(op)
 	if err != nil {
 		return nil, err
 	}
-	ids, err := parseEdits([]string{in.Body.Edit})
+	ids, err := parseEditIDs([]string{in.Body.Edit})
 	if err != nil {
 		return nil, err
 	}

@@ -11,8 +11,8 @@ import (
 // problemMedia is the media type of every error response.
 const problemMedia = "application/problem+json"
 
-// describe completes the OpenAPI description with error responses, authentication, the event stream and exact schemas.
-func describe(api *huma.OpenAPI) {
+// completeOpenAPI completes the OpenAPI description with error responses, authentication, the event stream and exact schemas.
+func completeOpenAPI(api *huma.OpenAPI) {
 	schemas := api.Components.Schemas
 	problem := schemas.Schema(reflect.TypeFor[Failure](), true, "Failure")
 	change := schemas.Schema(reflect.TypeFor[ChangeEvent](), true, "ChangeEvent")

@@ -1,0 +1,117 @@
+package api
+
+import (
+	"context"
+	"net/http"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
+)
+
+// CommitWaitResult reports whether this device's edits are committed.
+type Settled struct {
+	Agreed   bool          `json:"agreed" doc:"the cluster has decided on all edits of this device"`
+	Waiting  int           `json:"waiting" doc:"the number of tentative edits of all devices"`
+	Sentence string        `json:"sentence" doc:"the sync status as text"`
+	Inactive bool          `json:"inactive,omitempty" doc:"this device's person is inactive, so its edits go to review"`
+	Refused  []RefusedEdit `json:"refused,omitempty" doc:"the edits made after the mark that the leader parked for review"`
+}
+
+type settleInput struct {
+	Body struct {
+		Seconds int       `json:"seconds,omitempty" minimum:"0" maximum:"600" doc:"how long to wait at most; 30 when left out"`
+		Mark    *EditMark `json:"mark,omitempty" doc:"taken before writing; with it the answer lists the refused edits"`
+	}
+}
+
+const (
+	defaultCommitTimeout = 30 * time.Second
+	// offlineTimeout is how long to wait before giving up on a device that is offline or paused.
+	offlineTimeout     = 4 * time.Second
+	commitPollInterval = 25 * time.Millisecond
+)
+
+func (s syncRoutes) registerCommitWait(router huma.API) {
+	Handle(router, http.MethodPost, "/sync/settle", "settle", "Wait until what this device has changed is agreed", s.waitForCommit)
+	Handle(router, http.MethodGet, "/sync/edit-mark", "edit-mark", "Mark the edits that this device has made so far", s.getEditMark)
+}
+
+func (s syncRoutes) waitForCommit(ctx context.Context, in *settleInput) (*Body[Settled], error) {
+	v, err := s.Services("api.settle")
+	if err != nil {
+		return nil, err
+	}
+	timeout := defaultCommitTimeout
+	if in.Body.Seconds > 0 {
+		timeout = time.Duration(in.Body.Seconds) * time.Second
+	}
+	committed, err := awaitCommit(ctx, v, timeout)
+	status := v.Sync.Status()
+	result := Settled{Agreed: committed, Waiting: v.Store.PendingCount(), Sentence: status.Sentence, Inactive: status.Inactive}
+	if err == nil && in.Body.Mark != nil {
+		result.Refused, err = refusedAfter(ctx, v, in.Body.Mark)
+	}
+	return Respond(result, err)
+}
+
+// awaitCommit reports whether this device's edits are committed within the timeout. It waits for the last edit in each space, since
+// earlier ones are committed first.
+func awaitCommit(ctx context.Context, v *Services, timeout time.Duration) (committed bool, err error) {
+	last, err := lastOwnEdits(v)
+	if err != nil {
+		return false, err
+	}
+	ticker := time.NewTicker(commitPollInterval)
+	defer ticker.Stop()
+	for begun := v.Now(); ; {
+		for len(last) > 0 && !isPending(v, last[0]) {
+			last = last[1:]
+		}
+		waited := v.Now().Sub(begun)
+		if len(last) == 0 || waited > timeout {
+			return len(last) == 0, nil
+		}
+		if state := v.Sync.Status().State; waited > offlineTimeout && (state == "cut_off" || state == "paused") {
+			return false, nil
+		}
+		select {
+		case <-ctx.Done():
+			return false, ctx.Err()
+		case <-ticker.C:
+		}
+	}
+}
+
+func isPending(v *Services, id record.EditID) bool {
+	_, pending := v.Store.PendingEdit(id)
+	return pending
+}
+
+// lastOwnEdits returns this device's last tentative edit in each space. It stops at an edit that is blocked by a missing record or
+// needs a newer version.
+func lastOwnEdits(v *Services) ([]record.EditID, error) {
+	var last []record.EditID
+	for _, space := range v.Store.Spaces() {
+		var own record.EditID
+		for _, edit := range v.Store.PendingAfter(space, store.PendingCursor{}, v.Store.PendingIn(space)) {
+			if edit.ID.Device != v.Device {
+				continue
+			}
+			missing, err := missingRecords(v, edit)
+			if err != nil {
+				return nil, err
+			}
+			if len(missing) > 0 || v.isFromNewerVersion(edit) {
+				break
+			}
+			own = edit.ID
+		}
+		if !own.IsZero() {
+			last = append(last, own)
+		}
+	}
+	return last, nil
+}
