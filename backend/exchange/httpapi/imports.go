@@ -12,7 +12,7 @@ import (
 	"holdfast/backend/core/limit"
 )
 
-// ImportPath names an import in a path.
+// ImportPath is the path parameter that identifies an import.
 type ImportPath struct {
 	ID string `path:"id"`
 }
@@ -30,7 +30,7 @@ type chunkInput struct {
 type planInput struct {
 	ImportPath
 	Body struct {
-		Mapping string `json:"mapping,omitempty" doc:"YAML or JSON; the one in use, or the shipped one, when left out"`
+		Mapping string `json:"mapping,omitempty" doc:"YAML or JSON; defaults to the mapping in use, or the built-in one"`
 		api.ImportCorrections
 	}
 }
@@ -45,8 +45,8 @@ func (s routes) registerImports(router huma.API) {
 	api.HandleExport(router, "/exports", "export", "Everything as JSON Lines", "application/x-ndjson", s.export)
 }
 
-// importing runs act and answers with the import as it is then.
-func (s routes) importing(op, id string, act func(api.Exchange) error) (*api.Body[api.Import], error) {
+// withImport calls act and responds with the import's resulting state.
+func (s routes) withImport(op, id string, act func(api.Exchange) error) (*api.Body[api.Import], error) {
 	v, err := s.Services(op)
 	if err != nil {
 		return nil, err
@@ -69,27 +69,27 @@ func (s routes) importChunk(ctx context.Context, in *chunkInput) (*api.Body[api.
 	if len(in.Body.Data) > limit.BlobChunkBytes {
 		return nil, fault.Newf(fault.Invalid, "api.importChunk", "A piece of a file has at most %d KiB.", limit.BlobChunkBytes>>10)
 	}
-	return s.importing("api.importChunk", in.ID, func(x api.Exchange) error { return x.Chunk(ctx, in.ID, in.Number, in.Body.Data) })
+	return s.withImport("api.importChunk", in.ID, func(x api.Exchange) error { return x.Chunk(ctx, in.ID, in.Number, in.Body.Data) })
 }
 
 func (s routes) planImport(ctx context.Context, in *planInput) (*api.Body[api.Import], error) {
-	return s.importing("api.planImport", in.ID, func(x api.Exchange) error { return x.Plan(ctx, in.ID, in.Body.Mapping, in.Body.ImportCorrections) })
+	return s.withImport("api.planImport", in.ID, func(x api.Exchange) error { return x.Plan(ctx, in.ID, in.Body.Mapping, in.Body.ImportCorrections) })
 }
 
 func (s routes) runImport(ctx context.Context, in *ImportPath) (*api.Body[api.Import], error) {
-	return s.importing("api.runImport", in.ID, func(x api.Exchange) error { return x.Run(ctx, in.ID) })
+	return s.withImport("api.runImport", in.ID, func(x api.Exchange) error { return x.Run(ctx, in.ID) })
 }
 
 func (s routes) cancelImport(_ context.Context, in *ImportPath) (*api.Body[api.Import], error) {
-	return s.importing("api.cancelImport", in.ID, func(x api.Exchange) error { return x.Cancel(in.ID) })
+	return s.withImport("api.cancelImport", in.ID, func(x api.Exchange) error { return x.Cancel(in.ID) })
 }
 
 func (s routes) getImport(_ context.Context, in *ImportPath) (*api.Body[api.Import], error) {
-	return s.importing("api.getImport", in.ID, func(api.Exchange) error { return nil })
+	return s.withImport("api.getImport", in.ID, func(api.Exchange) error { return nil })
 }
 
 type exportInput struct {
-	Files bool `query:"files" default:"true" doc:"with the content of the attached files, in lines of kind file behind the records"`
+	Files bool `query:"files" default:"true" doc:"include the content of attachments, as lines of kind file after the records"`
 }
 
 func (s routes) export(_ context.Context, in *exportInput) (*huma.StreamResponse, error) {

@@ -24,26 +24,26 @@ import (
 	"holdfast/backend/itsm/asset"
 )
 
-// Untidy is a device that something is wrong with.
+// DataQualityIssue is an asset whose data is inconsistent.
 type Untidy struct {
-	What     string          `json:"what" enum:"duplicate,left,retired,warranty" doc:"left: its user has; retired: seen since; warranty: ended before the purchase"`
+	What     string          `json:"what" enum:"duplicate,left,retired,warranty" doc:"left: its user has left; retired: it was seen after retirement; warranty: it ended before the purchase"`
 	Asset    CountedAsset    `json:"asset"`
-	Other    *api.LinkedView `json:"other" doc:"duplicate: the older device with the same tag or serial number; left: the person"`
+	Other    *api.LinkedView `json:"other" doc:"for duplicate: the older asset with the same tag or serial number; for left: the user"`
 	Bought   *time.Time      `json:"bought,omitempty" doc:"warranty: the day of the purchase"`
 	Warranty *time.Time      `json:"warranty,omitempty" doc:"warranty: its last day"`
 }
 
-// UntidyList are the devices to tidy up.
+// DataQualityIssues lists the assets whose data needs correcting.
 type UntidyList struct {
 	Total int      `json:"total"`
-	Found []Untidy `json:"found" doc:"the first of them"`
+	Found []Untidy `json:"found" doc:"the first issues"`
 }
 
 type mergeAssetInput struct {
 	api.ByID
-	Language string `query:"language" enum:"en,de" default:"en" doc:"of the note that tells of it"`
+	Language string `query:"language" enum:"en,de" default:"en" doc:"the language of the merge note"`
 	Body     struct {
-		Into string `json:"into" format:"uuid" doc:"the device that stays"`
+		Into string `json:"into" format:"uuid" doc:"the asset that is kept"`
 	}
 }
 
@@ -54,7 +54,7 @@ func (s routes) registerDataQuality(router huma.API) {
 		"/assets/untidy",
 		"untidy-assets",
 		"Devices that are written down twice, were seen though retired, or belong to people who left",
-		s.untidyAssets,
+		s.listDataQualityIssues,
 	)
 	api.Handle(
 		router,
@@ -66,17 +66,17 @@ func (s routes) registerDataQuality(router huma.API) {
 	)
 }
 
-// untidyMax bounds how many devices are shown.
-const untidyMax = 200
+// maxIssuesShown limits the issues in a response.
+const maxIssuesShown = 200
 
-func (s routes) untidyAssets(_ context.Context, _ *api.None) (*api.Body[UntidyList], error) {
+func (s routes) listDataQualityIssues(_ context.Context, _ *api.None) (*api.Body[UntidyList], error) {
 	v, err := s.Services("api.untidyAssets")
 	if err != nil {
 		return nil, err
 	}
-	found := writtenTwice(v)
-	found = append(found, leftBehind(v)...)
-	again, err := seenAgain(v)
+	found := findDuplicates(v)
+	found = append(found, findAssignedToLeavers(v)...)
+	again, err := findSeenAfterRetirement(v)
 	if err != nil {
 		return nil, err
 	}
@@ -85,16 +85,16 @@ func (s routes) untidyAssets(_ context.Context, _ *api.None) (*api.Body[UntidyLi
 	for _, id := range table.Misdated(asset.FieldWarrantyUntil, asset.FieldPurchasedAt) {
 		row, _ := table.Row(id)
 		bought, warranty := table.Date(&row, asset.FieldPurchasedAt).Time(), table.Date(&row, asset.FieldWarrantyUntil).Time()
-		found = append(found, Untidy{What: "warranty", Asset: counted(v, id, nil), Bought: &bought, Warranty: &warranty})
+		found = append(found, Untidy{What: "warranty", Asset: countedAssetView(v, id, nil), Bought: &bought, Warranty: &warranty})
 	}
 	slices.SortStableFunc(found, func(a, b Untidy) int {
 		return cmp.Or(cmp.Compare(a.What, b.What), cmp.Compare(a.Asset.Title, b.Asset.Title), cmp.Compare(a.Asset.ID, b.Asset.ID))
 	})
-	return api.Respond(UntidyList{Total: len(found), Found: append([]Untidy{}, found[:min(len(found), untidyMax)]...)}, nil)
+	return api.Respond(UntidyList{Total: len(found), Found: append([]Untidy{}, found[:min(len(found), maxIssuesShown)]...)}, nil)
 }
 
-// writtenTwice gives the devices with the tag or serial number of an older one, also of another site.
-func writtenTwice(v *api.Services) []Untidy {
+// findDuplicates returns the assets with the same tag or serial number as an older one, at any site.
+func findDuplicates(v *api.Services) []Untidy {
 	var found []Untidy
 	known := map[record.ID]bool{}
 	table := v.Tables.For(asset.Asset)
@@ -104,15 +104,15 @@ func writtenTwice(v *api.Services) []Untidy {
 			if id != oldest && !known[id] {
 				known[id] = true
 				other := v.LinkedView(oldest)
-				found = append(found, Untidy{What: "duplicate", Asset: counted(v, id, nil), Other: &other})
+				found = append(found, Untidy{What: "duplicate", Asset: countedAssetView(v, id, nil), Other: &other})
 			}
 		}
 	}
 	return found
 }
 
-// leftBehind gives the devices of people who are no longer active, or archived.
-func leftBehind(v *api.Services) []Untidy {
+// findAssignedToLeavers returns the assets in use whose user is inactive or archived.
+func findAssignedToLeavers(v *api.Services) []Untidy {
 	var found []Untidy
 	left := v.Tables.For(identity.Person).Having(map[string][]string{identity.FieldActive: {query.No}})
 	for _, key := range v.Tables.For(asset.Asset).Keys(asset.FieldUser) {
@@ -129,14 +129,14 @@ func leftBehind(v *api.Services) []Untidy {
 			asset.FieldUser: {person.String()}, query.FacetPhase: {string(workflow.Open), string(workflow.Paused)},
 		}) {
 			who := v.LinkedView(person)
-			found = append(found, Untidy{What: "left", Asset: counted(v, id, nil), Other: &who})
+			found = append(found, Untidy{What: "left", Asset: countedAssetView(v, id, nil), Other: &who})
 		}
 	}
 	return found
 }
 
-// seenAgain gives the devices that a stock-take found, or that sent an inventory, after they were retired.
-func seenAgain(v *api.Services) ([]Untidy, error) {
+// findSeenAfterRetirement returns the assets that a stock-take found, or that reported an inventory, after they were retired.
+func findSeenAfterRetirement(v *api.Services) ([]Untidy, error) {
 	var found []Untidy
 	table := v.Tables.For(asset.Asset)
 	rounds := slices.DeleteFunc(table.Keys(asset.FieldSeenIn), func(key string) bool { return key == query.None })
@@ -151,15 +151,15 @@ func seenAgain(v *api.Services) ([]Untidy, error) {
 		if err != nil {
 			return nil, err
 		}
-		if state != nil && max(seenLast(v, state), state.Shown(asset.FieldReportedAt).AsInstant()) > retiredAt(state) {
-			found = append(found, Untidy{What: "retired", Asset: counted(v, id, nil)})
+		if state != nil && max(lastStocktakeTime(v, state), state.Shown(asset.FieldReportedAt).AsInstant()) > retiredAt(state) {
+			found = append(found, Untidy{What: "retired", Asset: countedAssetView(v, id, nil)})
 		}
 	}
 	return found, nil
 }
 
-// seenLast gives when the newest stock-take that found a device began.
-func seenLast(v *api.Services, state *record.State) (last clock.Stamp) {
+// lastStocktakeTime returns the start of the newest stock-take that found an asset.
+func lastStocktakeTime(v *api.Services, state *record.State) (last clock.Stamp) {
 	for _, element := range state.Fields[asset.FieldSeenIn].Elements {
 		if row, listed := v.Tables.Row(element.Value.AsRef()); listed {
 			last = max(last, row.Created)
@@ -176,32 +176,33 @@ func retiredAt(state *record.State) clock.Stamp {
 	return values[0].When()
 }
 
-// ofOneRecord are the fields that a merge does not copy: they tell of the record and its state, or go their own way.
-var ofOneRecord = []string{
+// unmergedFields are not copied by a merge, because they describe the record itself or are merged separately.
+var unmergedFields = []string{
 	record.FieldLinks, record.FieldFormerNumbers, trait.FieldSource, trait.FieldSourceNumber, trait.FieldMentioned, asset.FieldReason, asset.FieldReportedAt,
 }
 
-// takenOver gives what frees the values of a device that only one may have, and what fills the one that stays with all that it lacks.
-func takenOver(v *api.Services, gone, stays *record.State) (free, fill []record.Mutation) {
+// mergeMutations returns the mutations that clear the duplicate's unique values, and those that fill the survivor's empty fields and
+// sets.
+func mergeMutations(v *api.Services, duplicate, survivor *record.State) (free, fill []record.Mutation) {
 	kind, _ := v.Kinds.Kind(asset.Asset)
 	for _, field := range kind.Fields {
-		if slices.Contains(ofOneRecord, field.Name) {
+		if slices.Contains(unmergedFields, field.Name) {
 			continue
 		}
-		for _, element := range gone.Fields[field.Name].Elements {
-			if !slices.ContainsFunc(stays.Fields[field.Name].Elements, func(own record.Element) bool { return own.Value.Equal(element.Value) }) {
+		for _, element := range duplicate.Fields[field.Name].Elements {
+			if !slices.ContainsFunc(survivor.Fields[field.Name].Elements, func(own record.Element) bool { return own.Value.Equal(element.Value) }) {
 				fill = append(fill, record.Mutation{Op: record.OpAdd, Field: field.Name, Value: element.Value})
 			}
 		}
-		value := gone.Shown(field.Name)
-		if len(value) == 0 || value.AsRef() == stays.ID {
+		value := duplicate.Shown(field.Name)
+		if len(value) == 0 || value.AsRef() == survivor.ID {
 			continue
 		}
 		if field.Rule == record.RuleUnique {
 			free = append(free, record.Mutation{Op: record.OpSet, Field: field.Name})
 		}
 		switch {
-		case len(stays.Shown(field.Name)) > 0:
+		case len(survivor.Shown(field.Name)) > 0:
 		case field.Rule == record.RuleText:
 			fill = append(fill, record.Mutation{Op: record.OpText, Field: field.Name, Value: value})
 		case field.Rule == record.RuleRegister, field.Rule == record.RuleUnique:
@@ -213,24 +214,24 @@ func takenOver(v *api.Services, gone, stays *record.State) (free, fill []record.
 
 func (s routes) mergeAsset(ctx context.Context, in *mergeAssetInput) (*api.Body[api.RecordView], error) {
 	const op = "api.mergeAsset"
-	v, gone, err := s.LoadRecord(ctx, op, in.ID)
+	v, duplicate, err := s.LoadRecord(ctx, op, in.ID)
 	if err != nil {
 		return nil, err
 	}
-	_, stays, err := s.LoadRecord(ctx, op, in.Body.Into)
+	_, survivor, err := s.LoadRecord(ctx, op, in.Body.Into)
 	if err != nil {
 		return nil, err
 	}
-	if gone.Kind != asset.Asset || stays.Kind != asset.Asset || gone.ID == stays.ID || gone.Archived || stays.Archived {
+	if duplicate.Kind != asset.Asset || survivor.Kind != asset.Asset || duplicate.ID == survivor.ID || duplicate.Archived || survivor.Archived {
 		return nil, fault.New(fault.Invalid, op, "Choose two devices that are both there.")
 	}
-	links, err := v.Desk.Links(gone)
+	links, err := v.Desk.Links(duplicate)
 	if err != nil {
 		return nil, err
 	}
-	free, fill := takenOver(v, gone, stays)
+	free, fill := mergeMutations(v, duplicate, survivor)
 	reader := api.Localizer{German: in.Language == "de"}
-	note := reader.Translate("Merged with a second record of this device") + ": " + calledOf(v, gone)
+	note := reader.Translate("Merged with a second record of this device") + ": " + assetIdentifiers(v, duplicate)
 	fill = append(
 		fill,
 		record.Mutation{
@@ -240,32 +241,32 @@ func (s routes) mergeAsset(ctx context.Context, in *mergeAssetInput) (*api.Body[
 		},
 	)
 	var intents []desk.Intent
-	for part := range slices.Chunk(fill, limit.MutationsMax/2) { // a computer may have more programs than one edit holds
-		intents = append(intents, desk.Intent{Record: stays.ID, Action: "note", Mutations: part})
+	for part := range slices.Chunk(fill, limit.MutationsMax/2) { // a computer may have more software entries than fit in one edit
+		intents = append(intents, desk.Intent{Record: survivor.ID, Action: "note", Mutations: part})
 	}
-	intents = append(intents, desk.Intent{Record: gone.ID, Mutations: []record.Mutation{{Op: record.OpArchive}}})
+	intents = append(intents, desk.Intent{Record: duplicate.ID, Mutations: []record.Mutation{{Op: record.OpArchive}}})
 	if len(free) > 0 {
-		intents = append([]desk.Intent{{Record: gone.ID, Mutations: free}}, intents...)
+		intents = append([]desk.Intent{{Record: duplicate.ID, Mutations: free}}, intents...)
 	}
-	for _, other := range append(links, desk.Linked{As: link.DuplicatedBy, To: gone.ID}) {
-		if other.To == stays.ID {
+	for _, other := range append(links, desk.Linked{As: link.DuplicatedBy, To: duplicate.ID}) {
+		if other.To == survivor.ID {
 			continue
 		}
-		if _, err := v.Desk.Link(ctx, v.Actor, stays.ID, other.As, other.To); err != nil {
+		if _, err := v.Desk.Link(ctx, v.Actor, survivor.ID, other.As, other.To); err != nil {
 			return nil, err
 		}
 	}
 	if err := v.EditAtomically(ctx, intents); err != nil {
 		return nil, err
 	}
-	if stays, err = v.Store.View(stays.ID); err != nil {
+	if survivor, err = v.Store.View(survivor.ID); err != nil {
 		return nil, err
 	}
-	return api.Respond(v.RecordView(stays), nil)
+	return api.Respond(v.RecordView(survivor), nil)
 }
 
-// calledOf names a device by all that it was known by, so that a search for it finds the note.
-func calledOf(v *api.Services, state *record.State) string {
+// assetIdentifiers joins an asset's number, name, tag and serial number, so that a search for any of them finds the merge note.
+func assetIdentifiers(v *api.Services, state *record.State) string {
 	names := []string{
 		v.NumberOf(state), state.Shown(asset.FieldName).AsText(), state.Shown(asset.FieldTag).AsText(), state.Shown(asset.FieldSerial).AsText(),
 	}

@@ -14,24 +14,24 @@ import (
 	"holdfast/backend/itsm/asset"
 )
 
-// labelsMax bounds how many labels are printed at once.
-const labelsMax = 5000
+// maxLabels limits the labels printed at once.
+const maxLabels = 5000
 
 type labelsInput struct {
 	Record []string `query:"record,explode" doc:"ids of assets; all of a list when left out"`
 	View   string   `query:"view"`
 	Filter []string `query:"filter,explode" doc:"as for a list of records"`
 	Q      string   `query:"q"`
-	Sheet  string   `query:"sheet" enum:"L4731,L7159,L7160,3475" default:"L7160" doc:"the maker's number of the sheet"`
-	First  int      `query:"first" minimum:"1" default:"1" doc:"the place on the sheet of the first label: those before it are used up"`
+	Sheet  string   `query:"sheet" enum:"L4731,L7159,L7160,3475" default:"L7160" doc:"the manufacturer's code of the label sheet"`
+	First  int      `query:"first" minimum:"1" default:"1" doc:"the position of the first unused label on the sheet"`
 	api.Reader
 }
 
 func (s routes) registerLabels(router huma.API) {
-	api.HandleDownload(router, "/assets/labels", "asset-labels", "Labels with a QR code and a barcode for devices, on sheets that stick", api.MediaPDF, s.assetLabels)
+	api.HandleDownload(router, "/assets/labels", "asset-labels", "Labels with a QR code and a barcode for devices, on sheets that stick", api.MediaPDF, s.printAssetLabels)
 }
 
-func (s routes) assetLabels(ctx context.Context, in *labelsInput) (*huma.StreamResponse, error) {
+func (s routes) printAssetLabels(ctx context.Context, in *labelsInput) (*huma.StreamResponse, error) {
 	const op = "api.assetLabels"
 	v, err := s.Services(op)
 	if err != nil {
@@ -53,14 +53,14 @@ func (s routes) assetLabels(ctx context.Context, in *labelsInput) (*huma.StreamR
 	if err != nil {
 		return nil, api.ProblemFrom(err)
 	}
-	if len(ids) == 0 || len(ids) > labelsMax {
+	if len(ids) == 0 || len(ids) > maxLabels {
 		return nil, api.ProblemFrom(
-			fault.Newf(fault.Invalid, op, "Labels are printed for 1 to %d devices at once; these are %d. Choose others.", labelsMax, len(ids)),
+			fault.Newf(fault.Invalid, op, "Labels are printed for 1 to %d devices at once; these are %d. Choose others.", maxLabels, len(ids)),
 		)
 	}
 	labels := make([]pdf.Label, 0, len(ids))
 	for _, id := range ids {
-		labels = append(labels, labelOf(v, id))
+		labels = append(labels, assetLabel(v, id))
 	}
 	slices.SortStableFunc(labels, func(a, b pdf.Label) int { return cmp.Compare(a.Code, b.Code) })
 	title := reader.Translate("Labels")
@@ -71,9 +71,9 @@ func (s routes) assetLabels(ctx context.Context, in *labelsInput) (*huma.StreamR
 	return api.DownloadPDF(title, p)
 }
 
-// labelOf gives what a scan finds a device by: its tag, else its number, its serial number, or what tells records apart.
-func labelOf(v *api.Services, id record.ID) pdf.Label {
-	one := counted(v, id, nil)
+// assetLabel returns an asset's label. Its code is the first of these that exists: asset tag, number, serial number, id.
+func assetLabel(v *api.Services, id record.ID) pdf.Label {
+	one := countedAssetView(v, id, nil)
 	serial := ""
 	if row, listed := v.Tables.Row(id); listed {
 		if keys := v.Tables.For(asset.Asset).Values(&row, asset.FieldSerial); len(keys) > 0 && keys[0] != "-" {

@@ -21,7 +21,7 @@ import (
 	"holdfast/backend/itsm/asset/stocktake"
 )
 
-// RoundView is one person's way through a place.
+// RoundView is one person's part of a stock-take.
 type RoundView struct {
 	ID    string    `json:"id"`
 	By    *api.Ref  `json:"by"`
@@ -30,33 +30,33 @@ type RoundView struct {
 	Seen  int       `json:"seen" doc:"how many devices it found"`
 }
 
-// CountedAsset is a device in a stock-take.
+// CountedAsset is an asset in a stock-take.
 type CountedAsset struct {
 	api.LinkedView
 	Tag      string   `json:"tag"`
 	Location string   `json:"location" doc:"where it should be"`
 	User     string   `json:"user"`
 	By       []string `json:"by" doc:"who saw it"`
-	Pending  bool     `json:"pending" doc:"something of it waits to be shared"`
+	Pending  bool     `json:"pending" doc:"it has edits that are not synced yet"`
 }
 
-// CountedAssets are the first devices of one outcome.
+// CountedAssets holds the total and the first assets for one outcome.
 type CountedAssets struct {
 	Total  int            `json:"total"`
 	Assets []CountedAsset `json:"assets"`
 }
 
-// UnknownCode was scanned and is on no device that is known here.
+// UnknownCode is a scanned code that matches no asset on this device.
 type UnknownCode struct {
 	Code  string `json:"code"`
 	Round string `json:"round" doc:"the record that holds it in unknown_codes"`
 	By    string `json:"by"`
 }
 
-// Stocktake is what all rounds at a place found, each device once.
+// Stocktake combines all rounds at a location, listing each asset once.
 type Stocktake struct {
 	Place     string        `json:"place"`
-	Rounds    []RoundView   `json:"rounds" doc:"of this week at this place, the first to begin first"`
+	Rounds    []RoundView   `json:"rounds" doc:"the rounds at this location in this week, earliest first"`
 	Expected  int           `json:"expected" doc:"devices that should be there"`
 	Found     CountedAssets `json:"found" doc:"seen where they belong"`
 	Missing   CountedAssets `json:"missing" doc:"should be there and were not seen"`
@@ -66,13 +66,13 @@ type Stocktake struct {
 	Unknown   []UnknownCode `json:"unknown"`
 }
 
-// Scanned says what one scan found.
+// ScanResult is the result of one scan.
 type Scanned struct {
 	Outcome string        `json:"outcome" enum:"found,elsewhere,retired,unknown"`
-	Again   bool          `json:"again" doc:"somebody has seen it before in this stock-take"`
+	Again   bool          `json:"again" doc:"it was already seen in this stock-take"`
 	Code    string        `json:"code"`
 	Asset   *CountedAsset `json:"asset" doc:"null where it is unknown"`
-	Round   string        `json:"round" doc:"the round that it was noted in"`
+	Round   string        `json:"round" doc:"the round in which it was recorded"`
 }
 
 type scanInput struct {
@@ -90,7 +90,7 @@ func (s routes) registerStocktake(router huma.API) {
 		"/records/{id}/stocktake",
 		"see-stocktake",
 		"What a stock-take found, with the rounds of others at the same place",
-		s.seeStocktake,
+		s.getStocktake,
 	)
 	api.Handle(
 		router,
@@ -104,25 +104,25 @@ func (s routes) registerStocktake(router huma.API) {
 	api.HandleDownload(router, "/records/{id}/stocktake/export", "export-stocktake", "All that a stock-take found, as a table", "text/csv", s.exportStocktake)
 }
 
-// countedMax bounds how many devices of one outcome are shown.
-const countedMax = 300
+// maxAssetsPerOutcome limits the assets listed for each outcome.
+const maxAssetsPerOutcome = 300
 
-// count is a stock-take as it is being put together.
-type count struct {
+// stocktakeTally combines the rounds of one stock-take.
+type stocktakeTally struct {
 	*api.Services
-	place   string
-	rounds  []*record.State
-	by      map[record.ID]string // who takes stock, by round
-	unknown []UnknownCode
-	found   map[record.ID][]string // who saw a device that was scanned before it was known here
+	place          string
+	rounds         []*record.State
+	counterByRound map[record.ID]string // the name of the person counting, by round
+	unknown        []UnknownCode
+	found          map[record.ID][]string // who scanned an asset before it was known on this device
 }
 
-// counting reads a round with those that belong to it.
-func counting(v *api.Services, of *record.State) (*count, error) {
+// loadTally loads a round together with the other rounds of the same stock-take.
+func loadTally(v *api.Services, of *record.State) (*stocktakeTally, error) {
 	if of.Kind != stocktake.Round {
 		return nil, fault.New(fault.Invalid, "api.stocktake", "This record is no stock-take.")
 	}
-	c := &count{Services: v, place: of.Shown(stocktake.FieldPlace).AsText(), by: map[record.ID]string{}, found: map[record.ID][]string{}}
+	c := &stocktakeTally{Services: v, place: of.Shown(stocktake.FieldPlace).AsText(), counterByRound: map[record.ID]string{}, found: map[record.ID][]string{}}
 	states := map[record.ID]*record.State{of.ID: of}
 	walks := []stocktake.Walk{stocktake.WalkOf(of)}
 	for _, id := range v.Tables.For(stocktake.Round).Having(nil) {
@@ -138,29 +138,30 @@ func counting(v *api.Services, of *record.State) (*count, error) {
 		state := states[walk.ID]
 		c.rounds = append(c.rounds, state)
 		if who := v.Ref(state.Created.Author); who != nil {
-			c.by[walk.ID] = who.Title
+			c.counterByRound[walk.ID] = who.Title
 		}
-		c.lookAgain(state)
+		c.resolveUnknownCodes(state)
 	}
 	return c, nil
 }
 
-// lookAgain sorts the codes that a round did not know: devices that were added at another desk may have come since.
-func (c *count) lookAgain(round *record.State) {
+// resolveUnknownCodes looks up a round's unknown codes again, since the assets may have synced from another device in the meantime.
+func (c *stocktakeTally) resolveUnknownCodes(round *record.State) {
 	for _, element := range round.Fields[stocktake.FieldUnknown].Elements {
 		code := element.Value.AsText()
-		if id := assetWith(c.Services, code); id != (record.ID{}) {
-			c.found[id] = append(c.found[id], c.by[round.ID])
+		if id := findAssetByCode(c.Services, code); id != (record.ID{}) {
+			c.found[id] = append(c.found[id], c.counterByRound[round.ID])
 		} else if !slices.ContainsFunc(c.unknown, func(other UnknownCode) bool { return strings.EqualFold(other.Code, code) }) {
-			c.unknown = append(c.unknown, UnknownCode{Code: code, Round: round.ID.String(), By: c.by[round.ID]})
+			c.unknown = append(c.unknown, UnknownCode{Code: code, Round: round.ID.String(), By: c.counterByRound[round.ID]})
 		}
 	}
 }
 
-// assetWith finds the device that a code is on: by its tag, else its serial number, else its number. One that is in use goes before one that is not.
-func assetWith(v *api.Services, code string) record.ID {
+// findAssetByCode returns the asset with a scanned code, or the zero id. It tries the tag, the serial number and the number, in that
+// order, and prefers assets that are not retired.
+func findAssetByCode(v *api.Services, code string) record.ID {
 	table := v.Tables.For(asset.Asset)
-	if id, err := api.ParseID(code); err == nil { // on labels of devices that had no number yet
+	if id, err := api.ParseID(code); err == nil { // labels of assets without a number carry the id
 		if _, listed := table.Row(id); listed {
 			return id
 		}
@@ -176,7 +177,7 @@ func assetWith(v *api.Services, code string) record.ID {
 			}
 			if len(found) > 0 {
 				return slices.MinFunc(found, func(a, b record.ID) int {
-					return cmp.Or(cmp.Compare(unused(v, a), unused(v, b)), slices.Compare(a[:], b[:]))
+					return cmp.Or(cmp.Compare(retiredRank(v, a), retiredRank(v, b)), slices.Compare(a[:], b[:]))
 				})
 			}
 		}
@@ -187,23 +188,23 @@ func assetWith(v *api.Services, code string) record.ID {
 	return record.ID{}
 }
 
-// unused gives 1 for a device that is retired or disposed of, and 0 for all others.
-func unused(v *api.Services, id record.ID) int {
+// retiredRank returns 1 for a retired or disposed asset and 0 otherwise, for sorting.
+func retiredRank(v *api.Services, id record.ID) int {
 	if v.LinkedView(id).StatusPhase == string(workflow.Closed) {
 		return 1
 	}
 	return 0
 }
 
-// seen gives the devices that the rounds found, by whom.
-func (c *count) seen() map[record.ID][]string {
+// seenAssets returns the assets that the rounds found, with the names of those who saw them.
+func (c *stocktakeTally) seenAssets() map[record.ID][]string {
 	seen := map[record.ID][]string{}
 	for id, by := range c.found {
 		seen[id] = slices.Clone(by)
 	}
 	for _, round := range c.rounds {
-		for _, id := range c.seenBy(round.ID) {
-			if who := c.by[round.ID]; !slices.Contains(seen[id], who) {
+		for _, id := range c.assetsSeenIn(round.ID) {
+			if who := c.counterByRound[round.ID]; !slices.Contains(seen[id], who) {
 				seen[id] = append(seen[id], who)
 			}
 		}
@@ -211,12 +212,12 @@ func (c *count) seen() map[record.ID][]string {
 	return seen
 }
 
-func (c *count) seenBy(round record.ID) []record.ID {
+func (c *stocktakeTally) assetsSeenIn(round record.ID) []record.ID {
 	return c.Tables.For(asset.Asset).Having(map[string][]string{asset.FieldSeenIn: {round.String()}})
 }
 
-// expected gives the devices that should be at the place: in stock or in use, not ordered or being repaired.
-func (c *count) expected() []record.ID {
+// expectedAssets returns the assets that should be at the location: in stock or in use, but not on order or in repair.
+func (c *stocktakeTally) expectedAssets() []record.ID {
 	table := c.Tables.For(asset.Asset)
 	places := slices.DeleteFunc(table.Keys(asset.FieldLocation), func(location string) bool { return !stocktake.Within(location, c.place) })
 	if len(places) == 0 {
@@ -226,8 +227,8 @@ func (c *count) expected() []record.ID {
 	return slices.DeleteFunc(here, func(id record.ID) bool { return c.LinkedView(id).Status == asset.Ordered })
 }
 
-// outcome says what became of a device that was seen.
-func (c *count) outcome(one *CountedAsset) string {
+// outcome classifies a seen asset as retired, found or elsewhere.
+func (c *stocktakeTally) outcome(one *CountedAsset) string {
 	switch {
 	case one.StatusPhase == string(workflow.Closed):
 		return "retired"
@@ -237,22 +238,22 @@ func (c *count) outcome(one *CountedAsset) string {
 	return "elsewhere"
 }
 
-// counted shows a device as the lists know it.
-func counted(v *api.Services, id record.ID, by []string) CountedAsset {
+// countedAssetView builds a CountedAsset from the asset's list row.
+func countedAssetView(v *api.Services, id record.ID, by []string) CountedAsset {
 	one := CountedAsset{LinkedView: v.LinkedView(id), By: append([]string{}, by...)}
 	row, listed := v.Tables.Row(id)
 	if !listed {
 		return one
 	}
 	table := v.Tables.For(asset.Asset)
-	said := func(field string) string {
+	firstValue := func(field string) string {
 		if keys := table.Values(&row, field); len(keys) > 0 && keys[0] != query.None {
 			return keys[0]
 		}
 		return ""
 	}
-	one.Tag, one.Location, one.Pending = said(asset.FieldTag), said(asset.FieldLocation), row.Pending
-	if user, err := api.ParseID(said(asset.FieldUser)); err == nil {
+	one.Tag, one.Location, one.Pending = firstValue(asset.FieldTag), firstValue(asset.FieldLocation), row.Pending
+	if user, err := api.ParseID(firstValue(asset.FieldUser)); err == nil {
 		if who := v.Ref(user); who != nil {
 			one.User = who.Title
 		}
@@ -260,30 +261,30 @@ func counted(v *api.Services, id record.ID, by []string) CountedAsset {
 	return one
 }
 
-func (s routes) seeStocktake(ctx context.Context, in *api.ByID) (*api.Body[Stocktake], error) {
+func (s routes) getStocktake(ctx context.Context, in *api.ByID) (*api.Body[Stocktake], error) {
 	v, state, err := s.LoadRecord(ctx, "api.seeStocktake", in.ID)
 	if err != nil {
 		return nil, err
 	}
-	c, err := counting(v, state)
+	c, err := loadTally(v, state)
 	if err != nil {
 		return nil, err
 	}
-	return api.Respond(c.view(countedMax), nil)
+	return api.Respond(c.view(maxAssetsPerOutcome), nil)
 }
 
-func (c *count) view(most int) Stocktake {
+func (c *stocktakeTally) view(maxAssets int) Stocktake {
 	view := Stocktake{Place: c.place, Rounds: []RoundView{}, Unknown: append([]UnknownCode{}, c.unknown...)}
 	for _, round := range c.rounds {
 		view.Rounds = append(view.Rounds, RoundView{
-			ID: round.ID.String(), By: c.Ref(round.Created.Author), Begun: api.OriginTime(round.Created), Open: isOpen(c.Services, round), Seen: len(c.seenBy(round.ID)),
+			ID: round.ID.String(), By: c.Ref(round.Created.Author), Begun: api.OriginTime(round.Created), Open: isOpen(c.Services, round), Seen: len(c.assetsSeenIn(round.ID)),
 		})
 	}
-	seen, expected := c.seen(), c.expected()
+	seen, expected := c.seenAssets(), c.expectedAssets()
 	labels := map[string]bool{}
 	lists := map[string]*CountedAssets{"found": &view.Found, "elsewhere": &view.Elsewhere, "retired": &view.Retired}
 	for id, by := range seen {
-		one := counted(c.Services, id, by)
+		one := countedAssetView(c.Services, id, by)
 		labels[strings.ToLower(one.Tag)] = true
 		list := lists[c.outcome(&one)]
 		list.Assets = append(list.Assets, one)
@@ -293,8 +294,9 @@ func (c *count) view(most int) Stocktake {
 			view.Expected++
 			continue
 		}
-		switch one := counted(c.Services, id, nil); {
-		case one.Tag != "" && labels[strings.ToLower(one.Tag)]: // a second record of a device that was seen, which is to be tidied up
+		switch one := countedAssetView(c.Services, id, nil); {
+		// a duplicate record of an asset that was seen; the data quality list reports it
+		case one.Tag != "" && labels[strings.ToLower(one.Tag)]:
 		case isLent(c.Services, &one, id):
 			view.Lent.Assets = append(view.Lent.Assets, one)
 		default:
@@ -307,7 +309,7 @@ func (c *count) view(most int) Stocktake {
 			return cmp.Or(cmp.Compare(a.Location, b.Location), cmp.Compare(a.Title, b.Title), cmp.Compare(a.ID, b.ID))
 		})
 		list.Total = len(list.Assets)
-		list.Assets = append([]CountedAsset{}, list.Assets[:min(list.Total, most)]...)
+		list.Assets = append([]CountedAsset{}, list.Assets[:min(list.Total, maxAssets)]...)
 	}
 	return view
 }
@@ -332,25 +334,25 @@ func (s routes) scanAsset(ctx context.Context, in *scanInput) (*api.Body[Scanned
 	if len([]rune(code)) > stocktake.CodeMax || (code == "") == (in.Body.Asset == "") {
 		return nil, fault.Newf(fault.Invalid, op, "Say what was seen: a code of up to %d letters, or the id of a device.", stocktake.CodeMax)
 	}
-	c, err := counting(v, state)
+	c, err := loadTally(v, state)
 	if err != nil {
 		return nil, err
 	}
 	var seen record.ID
 	if code != "" {
-		seen = assetWith(v, code)
+		seen = findAssetByCode(v, code)
 	} else if seen, err = api.ParseID(in.Body.Asset); err != nil {
 		return nil, err
 	}
-	round, err := c.own(ctx, state)
+	round, err := c.ensureOwnRound(ctx, state)
 	if err != nil {
 		return nil, err
 	}
-	return api.Respond(c.note(ctx, round, code, seen))
+	return api.Respond(c.recordScan(ctx, round, code, seen))
 }
 
-// own gives the open round of whoever works here at this place, and begins one where there is none.
-func (c *count) own(ctx context.Context, opened *record.State) (record.ID, error) {
+// ensureOwnRound returns the actor's open round at this location, and starts one if there is none.
+func (c *stocktakeTally) ensureOwnRound(ctx context.Context, opened *record.State) (record.ID, error) {
 	for _, round := range append([]*record.State{opened}, c.rounds...) {
 		if round.Created.Author == c.Actor.Person && isOpen(c.Services, round) {
 			return round.ID, nil
@@ -366,13 +368,13 @@ func (c *count) own(ctx context.Context, opened *record.State) (record.ID, error
 		return record.ID{}, err
 	}
 	if who := c.Ref(c.Actor.Person); who != nil {
-		c.by[begun.ID] = who.Title
+		c.counterByRound[begun.ID] = who.Title
 	}
 	return begun.ID, nil
 }
 
-// note writes down what was seen, once.
-func (c *count) note(ctx context.Context, round record.ID, code string, seen record.ID) (Scanned, error) {
+// recordScan records an asset or an unknown code in a round, unless the stock-take has it already.
+func (c *stocktakeTally) recordScan(ctx context.Context, round record.ID, code string, seen record.ID) (Scanned, error) {
 	scanned := Scanned{Outcome: "unknown", Code: code, Round: round.String()}
 	intent := desk.Intent{Record: round, Mutations: []record.Mutation{{Op: record.OpAdd, Field: stocktake.FieldUnknown, Value: record.Text(code)}}}
 	if seen == (record.ID{}) {
@@ -385,11 +387,11 @@ func (c *count) note(ctx context.Context, round record.ID, code string, seen rec
 		if state == nil || state.Kind != asset.Asset {
 			return scanned, fault.New(fault.NotFound, "api.scanAsset", "This device is not here. It may belong to a site that this one does not share.")
 		}
-		by, was := c.seen()[seen]
+		by, was := c.seenAssets()[seen]
 		if !was {
-			by = []string{c.by[round]}
+			by = []string{c.counterByRound[round]}
 		}
-		one := counted(c.Services, seen, by)
+		one := countedAssetView(c.Services, seen, by)
 		scanned.Asset, scanned.Again, scanned.Outcome = &one, was, c.outcome(&one)
 		intent = desk.Intent{Record: seen, Mutations: []record.Mutation{{Op: record.OpAdd, Field: asset.FieldSeenIn, Value: record.Ref(round)}}}
 	}

@@ -10,15 +10,15 @@ import (
 	"holdfast/backend/itsm/asset/stocktake"
 )
 
-// ListedStocktake stands for all rounds that are one stock-take.
+// ListedStocktake summarises all rounds of one stock-take.
 type ListedStocktake struct {
-	ID    string    `json:"id" doc:"of one of its rounds: an open one, if any is"`
+	ID    string    `json:"id" doc:"the id of one of its rounds, preferably an open one"`
 	Place string    `json:"place"`
 	Begun time.Time `json:"begun"`
 	Open  bool      `json:"open"`
 }
 
-// StocktakeList are the stock-takes, the newest first.
+// StocktakeList lists the stock-takes, newest first.
 type StocktakeList struct {
 	Stocktakes []ListedStocktake `json:"stocktakes"`
 }

@@ -19,17 +19,17 @@ import (
 	"holdfast/backend/itsm/ticket/visit"
 )
 
-// SupplyView is something that a store keeps by the piece.
+// SupplyView is a consumable that is stocked by quantity.
 type SupplyView struct {
 	api.LinkedView
 	Store    string `json:"store"`
 	Quantity int64  `json:"quantity"`
-	Minimum  int64  `json:"minimum" doc:"0: nobody said"`
-	Low      bool   `json:"low" doc:"the minimum is reached: time to order"`
-	Pending  bool   `json:"pending" doc:"something of it waits to be shared"`
+	Minimum  int64  `json:"minimum" doc:"the reorder level; 0 if none is set"`
+	Low      bool   `json:"low" doc:"the reorder level is reached"`
+	Pending  bool   `json:"pending" doc:"it has edits that are not synced yet"`
 }
 
-// SupplyList is all that the stores keep, what runs low first.
+// SupplyList lists all supplies, those with low stock first.
 type SupplyList struct {
 	Supplies []SupplyView `json:"supplies"`
 }
@@ -37,8 +37,8 @@ type SupplyList struct {
 type bookInput struct {
 	api.ByID
 	Body struct {
-		Amount int64  `json:"amount" minimum:"-1000000" maximum:"1000000" doc:"pieces that come in; below zero: that are taken out"`
-		For    string `json:"for,omitempty" doc:"the visit, ticket or other record that they are used for, or come back from"`
+		Amount int64  `json:"amount" minimum:"-1000000" maximum:"1000000" doc:"the quantity received; negative for a withdrawal"`
+		For    string `json:"for,omitempty" doc:"the visit, ticket or other record for which they are used, or from which they are returned"`
 	}
 }
 
@@ -102,11 +102,11 @@ func (s routes) bookSupply(ctx context.Context, in *bookInput) (*api.Body[Supply
 	}
 	intents := []desk.Intent{{Record: state.ID, Mutations: []record.Mutation{{Op: record.OpCount, Field: supply.FieldQuantity, Delta: in.Body.Amount}}}}
 	if in.Body.For != "" {
-		_, user, err := s.LoadRecord(ctx, op, in.Body.For)
+		_, usedFor, err := s.LoadRecord(ctx, op, in.Body.For)
 		if err != nil {
 			return nil, err
 		}
-		used, err := used(v, user, state, -in.Body.Amount)
+		used, err := usageIntent(v, usedFor, state, -in.Body.Amount)
 		if err != nil {
 			return nil, err
 		}
@@ -121,11 +121,11 @@ func (s routes) bookSupply(ctx context.Context, in *bookInput) (*api.Body[Supply
 	return api.Respond(supplyView(v, state), nil)
 }
 
-// used notes on a record what was taken out of a store for it: a visit lists its parts, others get a note.
-func used(v *api.Services, user, from *record.State, amount int64) (desk.Intent, error) {
-	intent, name := desk.Intent{Record: user.ID}, from.Shown(trait.FieldTitle).AsText()
-	if user.Kind != visit.Visit {
-		if kind, known := v.Kinds.Kind(user.Kind); !known || !kind.Has(trait.Discussed) {
+// usageIntent returns the edit that records the use of a supply on a record. A visit lists it as a part; other records get a note.
+func usageIntent(v *api.Services, usedFor, from *record.State, amount int64) (desk.Intent, error) {
+	intent, name := desk.Intent{Record: usedFor.ID}, from.Shown(trait.FieldTitle).AsText()
+	if usedFor.Kind != visit.Visit {
+		if kind, known := v.Kinds.Kind(usedFor.Kind); !known || !kind.Has(trait.Discussed) {
 			return intent, fault.New(fault.Invalid, "api.bookSupply", "Parts are used for a visit, a ticket or something else that notes can be written on.")
 		}
 		text := fmt.Sprintf("%+d × %s", amount, name)
@@ -138,7 +138,7 @@ func used(v *api.Services, user, from *record.State, amount int64) (desk.Intent,
 		}
 		return intent, nil
 	}
-	gone, now := visit.Using(visit.Read(user).Parts, name, amount)
+	gone, now := visit.Using(visit.Read(usedFor).Parts, name, amount)
 	for _, part := range gone {
 		if part != now {
 			intent.Mutations = append(intent.Mutations, record.Mutation{Op: record.OpRemove, Field: visit.FieldParts, Value: record.Text(part)})

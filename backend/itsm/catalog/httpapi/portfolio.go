@@ -14,19 +14,19 @@ import (
 	reportingapi "holdfast/backend/itsm/reporting/httpapi"
 )
 
-// Portfolio has all services by stage, and what they ask of their teams.
+// Portfolio lists all services by stage, with the workload of their teams.
 type Portfolio struct {
 	Stages []PortfolioStage `json:"stages"`
 	Teams  []TeamLoad       `json:"teams"`
 }
 
-// PortfolioStage is a column of it.
+// PortfolioStage is one column of the portfolio board.
 type PortfolioStage struct {
 	Label    string             `json:"label"`
 	Services []PortfolioService `json:"services" doc:"the most valuable first"`
 }
 
-// PortfolioService is a card of it, in words.
+// PortfolioService is one card on the portfolio board, with display values.
 type PortfolioService struct {
 	Service api.Ref `json:"service"`
 	Value   string  `json:"value"`
@@ -35,7 +35,7 @@ type PortfolioService struct {
 	Effort  int64   `json:"effort" doc:"hours a month"`
 }
 
-// TeamLoad is in hours a month.
+// TeamLoad compares a team's capacity with the effort for its services, in hours per month.
 type TeamLoad struct {
 	Team     api.Ref `json:"team"`
 	Capacity int64   `json:"capacity"`
@@ -44,10 +44,10 @@ type TeamLoad struct {
 }
 
 func (s routes) registerPortfolio(router huma.API) {
-	api.Handle(router, http.MethodGet, "/portfolio", "portfolio", "Services from demand to retired", api.WithReading(s.Server, api.Localized(portfolio)))
+	api.Handle(router, http.MethodGet, "/portfolio", "portfolio", "Services from demand to retired", api.WithReading(s.Server, api.Localized(getPortfolio)))
 }
 
-func portfolio(ctx context.Context, r *api.Reading, _ *api.Reader, reader api.Localizer) (Portfolio, error) {
+func getPortfolio(ctx context.Context, r *api.Reading, _ *api.Reader, reader api.Localizer) (Portfolio, error) {
 	board := Portfolio{Teams: []TeamLoad{}}
 	spent, err := reportingapi.ComputeReport(ctx, r, "cost", reportingapi.Asking{Period: "12m", By: trait.FieldService}, reportingapi.Tracing{}, reader)
 	costs, efforts := map[string]string{}, map[string]int64{}

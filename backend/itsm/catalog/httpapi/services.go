@@ -18,7 +18,7 @@ type ServiceView struct {
 	Next []api.Step        `json:"next"`
 }
 
-// Gate says whether a service may go live.
+// GoLiveGate says whether a service can go live, and which fields are missing.
 type Gate struct {
 	Ready   bool          `json:"ready"`
 	Missing []api.NamedID `json:"missing" doc:"field and its label"`

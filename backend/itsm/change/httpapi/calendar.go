@@ -19,28 +19,28 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// ChangeCalendarPath is where the calendar of changes is read, below Base.
+// ChangeCalendarPath is the path of the iCalendar feed of changes, relative to api.Base.
 const ChangeCalendarPath = "/changes/calendar.ics"
 
-// How far the calendar reaches from today, in days; how far a file's times are taken over.
+// The range of the feed before and after today, and how far ahead times are imported from a file, in days.
 const (
-	calendarBack  = 90
-	calendarAhead = 366
-	timesAhead    = 2 * 366
+	feedDaysBack    = 90
+	feedDaysAhead   = 366
+	importDaysAhead = 2 * 366
 )
 
-// periodTimesMax is how many times are taken from one calendar file.
-const periodTimesMax = 1000
+// maxPeriodTimes limits the times imported from one calendar file.
+const maxPeriodTimes = 1000
 
-// PeriodTimes are the times of a calendar file, as a file in changes/periods writes them.
+// PeriodTimes holds the times of an iCalendar file in the format of the files in changes/periods.
 type PeriodTimes struct {
 	Times   []PeriodTime `json:"times" doc:"up to two years ahead"`
 	Zone    string       `json:"zone"`
-	Foreign string       `json:"foreign,omitempty" doc:"a zone of the file that is not known; its times were taken as those of zone"`
+	Foreign string       `json:"foreign,omitempty" doc:"an unknown time zone in the file; its times were read in zone instead"`
 	Omitted *PeriodTime  `json:"omitted,omitempty" doc:"the first future time that was left out because there are more than 1,000"`
 }
 
-// PeriodTime is one of them.
+// PeriodTime is one interval of a maintenance window or blackout.
 type PeriodTime struct {
 	From string `json:"from" doc:"such as 2026-12-18 22:00"`
 	To   string `json:"to"`
@@ -49,13 +49,13 @@ type PeriodTime struct {
 type periodTimesInput struct {
 	Body struct {
 		Text string `json:"text"`
-		Zone string `json:"zone,omitempty" doc:"left out: that of the calendar office"`
+		Zone string `json:"zone,omitempty" doc:"defaults to the time zone of the calendar named office"`
 	}
 }
 
 func (s routes) registerChangeCalendar(router huma.API) {
 	api.HandleDownload(router, ChangeCalendarPath, "change-calendar", "Changes, times for maintenance and blackouts as iCalendar", "text/calendar", s.changeCalendar)
-	api.Handle(router, http.MethodPost, "/config/period-times", "read-period-times", "Read the times of an iCalendar file", s.periodTimes)
+	api.Handle(router, http.MethodPost, "/config/period-times", "read-period-times", "Read the times of an iCalendar file", s.readPeriodTimes)
 }
 
 func (s routes) changeCalendar(_ context.Context, _ *api.None) (*huma.StreamResponse, error) {
@@ -64,10 +64,10 @@ func (s routes) changeCalendar(_ context.Context, _ *api.None) (*huma.StreamResp
 		return nil, api.ProblemFrom(err)
 	}
 	today := v.Now().Truncate(24 * time.Hour)
-	from, to := today.AddDate(0, 0, -calendarBack), today.AddDate(0, 0, calendarAhead)
+	from, to := today.AddDate(0, 0, -feedDaysBack), today.AddDate(0, 0, feedDaysAhead)
 	var events []icalendar.Event
 	for row, planned := range changesBetween(v, from, to) {
-		events = append(events, eventOf(v, row, planned))
+		events = append(events, calendarEvent(v, row, planned))
 	}
 	for _, period := range changeconfig.Rules(v.Config.Words().Configuration()).Periods {
 		for _, span := range period.Times.SpansBetween(from, to) {
@@ -82,8 +82,8 @@ func (s routes) changeCalendar(_ context.Context, _ *api.None) (*huma.StreamResp
 	}), nil
 }
 
-// eventOf says of a change what its lists do; plans do not leave Holdfast.
-func eventOf(v *api.Services, row *query.Row, planned *change.Planned) icalendar.Event {
+// calendarEvent converts a change to a calendar event. It uses only list data, so that plans do not leave Holdfast.
+func calendarEvent(v *api.Services, row *query.Row, planned *change.Planned) icalendar.Event {
 	shown := v.LinkedView(row.ID)
 	lines := []string{shown.StatusLabel}
 	for _, touched := range v.Refs(planned.Assets) {
@@ -103,7 +103,7 @@ func eventOf(v *api.Services, row *query.Row, planned *change.Planned) icalendar
 	}
 }
 
-func (s routes) periodTimes(_ context.Context, in *periodTimesInput) (*api.Body[PeriodTimes], error) {
+func (s routes) readPeriodTimes(_ context.Context, in *periodTimesInput) (*api.Body[PeriodTimes], error) {
 	v, err := s.Services("api.periodTimes")
 	if err != nil {
 		return nil, err
@@ -112,9 +112,9 @@ func (s routes) periodTimes(_ context.Context, in *periodTimesInput) (*api.Body[
 	if err != nil {
 		return nil, err
 	}
-	times, foreign, err := icalendar.ReadTimes(in.Body.Text, zone, v.Now().AddDate(0, 0, timesAhead))
+	times, foreign, err := icalendar.ReadTimes(in.Body.Text, zone, v.Now().AddDate(0, 0, importDaysAhead))
 	view := PeriodTimes{Zone: zone.String(), Foreign: foreign}
-	kept, omitted := icalendar.Nearest(change.Joined(times), v.Now(), periodTimesMax)
+	kept, omitted := icalendar.Nearest(change.Joined(times), v.Now(), maxPeriodTimes)
 	for _, span := range kept {
 		view.Times = append(view.Times, periodTimeOf(span, zone))
 	}

@@ -22,43 +22,43 @@ import (
 	changeservice "holdfast/backend/itsm/change/service"
 )
 
-// ClashView is something that a change gets in the way of.
+// ScheduleConflict is a conflict between a change and another change, a maintenance window or a blackout.
 type ClashView struct {
-	Kind    string          `json:"kind" enum:"asset,related,person,window,blackout" doc:"person: whoever does it does both; window: it is outside of the time for maintenance"`
-	Other   *api.LinkedView `json:"other" doc:"the other change; null for a time in which the change is, or is not"`
-	Minutes int             `json:"minutes" doc:"for how long, rounded up"`
-	Reason  string          `json:"reason" doc:"the same in one sentence"`
-	Asset   *api.Ref        `json:"asset" doc:"of this change"`
-	Touches *api.Ref        `json:"touches" doc:"what the other change touches, where it is another asset"`
-	Label   string          `json:"label,omitempty" doc:"of the time for maintenance or the blackout"`
-	Blocks  bool            `json:"blocks" doc:"the change cannot be planned there: only an emergency could, for a reason"`
+	Kind    string          `json:"kind" enum:"asset,related,person,window,blackout" doc:"person: the same person implements both; window: the change is outside the maintenance window"`
+	Other   *api.LinkedView `json:"other" doc:"the other change; null for a maintenance window or a blackout"`
+	Minutes int             `json:"minutes" doc:"the duration, rounded up"`
+	Reason  string          `json:"reason" doc:"a description in one sentence"`
+	Asset   *api.Ref        `json:"asset" doc:"the asset of this change"`
+	Touches *api.Ref        `json:"touches" doc:"the asset of the other change, if it differs"`
+	Label   string          `json:"label,omitempty" doc:"the name of the maintenance window or blackout"`
+	Blocks  bool            `json:"blocks" doc:"only an emergency change with a reason can be scheduled at this time"`
 }
 
-// ClashList is all that a change gets in the way of.
+// ScheduleConflicts lists all schedule conflicts of a change.
 type ClashList struct {
 	Clashes []ClashView `json:"clashes" doc:"the longest first"`
-	Free    *time.Time  `json:"free" doc:"the next time without a clash; null: now, never within 60 days, or it has no dates"`
+	Free    *time.Time  `json:"free" doc:"the next time without a conflict; null if there is no conflict now, no free time within 60 days, or the change has no dates"`
 }
 
-// ClashingChange is a change with how many others, and times, it gets in the way of.
+// ConflictingChange is a change with its schedule conflicts.
 type ClashingChange struct {
 	Change  api.LinkedView `json:"change"`
 	Clashes []ClashView    `json:"clashes"`
 }
 
-// ClashingChanges are those that somebody answers for.
+// ConflictingChanges lists the user's changes that have schedule conflicts.
 type ClashingChanges struct {
 	Changes []ClashingChange `json:"changes"`
 }
 
-// RiskView says how risky a change is, and why.
+// RiskView is the risk assessment of a change.
 type RiskView struct {
 	Questions []RiskQuestion `json:"questions"`
-	Risk      string         `json:"risk" doc:"low, moderate, high or very_high; empty while nobody knows"`
+	Risk      string         `json:"risk" doc:"low, moderate, high or very_high; empty until it is assessed"`
 	Score     *int           `json:"score" doc:"0 to 100; null while a question is open"`
-	Sum       int            `json:"sum" doc:"what the answers come to"`
-	Most      int            `json:"most" doc:"what they could come to"`
-	Condition string         `json:"condition" doc:"what raises the risk above that; empty: nothing does"`
+	Sum       int            `json:"sum" doc:"the sum of the answers' points"`
+	MaxSum    int            `json:"most" doc:"the highest possible sum"`
+	Condition string         `json:"condition" doc:"the condition that raises the risk above its score; empty if there is none"`
 }
 
 // RiskQuestion is a question about a change, with the answer to it.
@@ -66,41 +66,42 @@ type RiskQuestion struct {
 	Key     string    `json:"key"`
 	Label   string    `json:"label"`
 	Weight  int       `json:"weight"`
-	Answers []string  `json:"answers" doc:"from the most harmless to the gravest"`
-	Answer  *int      `json:"answer" doc:"the place of the one that was chosen, from 0; null: none yet"`
-	Past    *RiskPast `json:"past,omitempty" doc:"what earlier changes say to it"`
+	Answers []string  `json:"answers" doc:"from lowest to highest risk"`
+	Answer  *int      `json:"answer" doc:"the zero-based index of the chosen answer; null if unanswered"`
+	Past    *RiskPast `json:"past,omitempty" doc:"the track record of earlier changes"`
 }
 
-// RiskPast is how the last changes of the same procedure or team went.
+// RiskHistory is the track record of recent changes with the same procedure or team.
 type RiskPast struct {
 	TrackRecordView
 	By    string `json:"by" enum:"procedure,team"`
-	Least int    `json:"least" doc:"the most harmless answer that this allows"`
+	Least int    `json:"least" doc:"the lowest answer that the track record allows"`
 }
 
-type clashesInput struct {
+type conflictsInput struct {
 	api.ByID
-	Start time.Time `query:"start" doc:"as if it began then"`
-	End   time.Time `query:"end" doc:"as if it ended then"`
+	Start time.Time `query:"start" doc:"check this start instead of the planned one"`
+	End   time.Time `query:"end" doc:"check this end instead of the planned one"`
 }
 
 type riskInput struct {
 	api.ByID
 	Body struct {
-		Answers map[string]int `json:"answers" doc:"by question: the place of the answer, from 0. They are added to those that are there"`
+		Answers map[string]int `json:"answers" doc:"the zero-based index of the answer, by question; merged with the existing answers"`
 	}
 }
 
 func (s routes) registerChanges(router huma.API) {
-	api.Handle(router, http.MethodGet, "/changes/clashing", "list-clashing-changes", "Your planned changes that get in the way of something", s.clashingChanges)
+	api.Handle(router, http.MethodGet, "/changes/clashing", "list-clashing-changes", "Your planned changes that get in the way of something", s.listConflictingChanges)
 	api.Handle(router, http.MethodGet, "/changes/schedule", "change-schedule",
-		"Changes of a span of time, by what they are about, with the times for maintenance and the blackouts", s.schedule)
-	api.Handle(router, http.MethodGet, "/changes/{id}/clashes", "list-clashes", "What a change gets in the way of", s.clashes)
-	api.Handle(router, http.MethodGet, "/changes/{id}/risk", "get-risk", "How risky a change is, and why", s.risk)
+		"Changes of a span of time, by what they are about, with the times for maintenance and the blackouts", s.getSchedule)
+	api.Handle(router, http.MethodGet, "/changes/{id}/clashes", "list-clashes", "What a change gets in the way of", s.listConflicts)
+	api.Handle(router, http.MethodGet, "/changes/{id}/risk", "get-risk", "How risky a change is, and why", s.getRisk)
 	api.Handle(router, http.MethodPost, "/changes/{id}/risk", "answer-risk", "Answer questions about the risk of a change", s.answerRisk)
 }
 
-func (s routes) change(ctx context.Context, op, id string) (*api.Services, *record.State, error) {
+// loadChange loads a record and fails with fault.NotFound unless it is a change.
+func (s routes) loadChange(ctx context.Context, op, id string) (*api.Services, *record.State, error) {
 	v, state, err := s.LoadRecord(ctx, op, id)
 	if err == nil && state.Kind != change.Change {
 		err = fault.New(fault.NotFound, op, "This is no change.")
@@ -108,8 +109,8 @@ func (s routes) change(ctx context.Context, op, id string) (*api.Services, *reco
 	return v, state, err
 }
 
-func (s routes) clashes(ctx context.Context, in *clashesInput) (*api.Body[ClashList], error) {
-	v, state, err := s.change(ctx, "api.clashes", in.ID)
+func (s routes) listConflicts(ctx context.Context, in *conflictsInput) (*api.Body[ClashList], error) {
+	v, state, err := s.loadChange(ctx, "api.clashes", in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -124,19 +125,19 @@ func (s routes) clashes(ctx context.Context, in *clashesInput) (*api.Body[ClashL
 	if phase := v.Desk.PhaseOf(state); phase != string(workflow.Open) && phase != string(workflow.Paused) || state.Shown(trait.FieldStatus).AsText() == change.Review {
 		return api.Respond(list, nil)
 	}
-	around := changeservice.SurroundingsOf(v.Desk, v.Tables, changeconfig.Rules(v.Config.Words().Configuration()), slices.MinFunc([]time.Time{planned.Start, v.Now()}, time.Time.Compare))
-	for _, clash := range around.Clashes(planned) {
-		list.Clashes = append(list.Clashes, clashView(v, &clash))
+	schedule := changeservice.SurroundingsOf(v.Desk, v.Tables, changeconfig.Rules(v.Config.Words().Configuration()), slices.MinFunc([]time.Time{planned.Start, v.Now()}, time.Time.Compare))
+	for _, conflict := range schedule.Clashes(planned) {
+		list.Clashes = append(list.Clashes, conflictView(v, &conflict))
 	}
 	if len(list.Clashes) > 0 {
-		if free, found := around.NextFree(planned, slices.MaxFunc([]time.Time{planned.Start, v.Now()}, time.Time.Compare)); found {
+		if free, found := schedule.NextFree(planned, slices.MaxFunc([]time.Time{planned.Start, v.Now()}, time.Time.Compare)); found {
 			list.Free = &free
 		}
 	}
 	return api.Respond(list, nil)
 }
 
-func clashView(v *api.Services, c *change.Clash) ClashView {
+func conflictView(v *api.Services, c *change.Clash) ClashView {
 	view := ClashView{Kind: string(c.Reason), Minutes: int((c.Time + time.Minute - 1) / time.Minute), Label: c.Label, Asset: v.Ref(c.Asset)}
 	if c.Other != (record.ID{}) {
 		other := v.LinkedView(c.Other)
@@ -175,15 +176,15 @@ func clashView(v *api.Services, c *change.Clash) ClashView {
 	return view
 }
 
-// clashingChanges gives the clashes of the planned changes that whoever works here owns or carries out.
-func (s routes) clashingChanges(_ context.Context, _ *struct{}) (*api.Body[ClashingChanges], error) {
+// listConflictingChanges returns the schedule conflicts of the planned changes that the user owns or implements.
+func (s routes) listConflictingChanges(_ context.Context, _ *struct{}) (*api.Body[ClashingChanges], error) {
 	v, err := s.Services("api.clashingChanges")
 	if err != nil {
 		return nil, err
 	}
 	all := ClashingChanges{Changes: []ClashingChange{}}
 	table := v.Tables.For(change.Change)
-	around := changeservice.SurroundingsOf(v.Desk, v.Tables, changeconfig.Rules(v.Config.Words().Configuration()), v.Now())
+	schedule := changeservice.SurroundingsOf(v.Desk, v.Tables, changeconfig.Rules(v.Config.Words().Configuration()), v.Now())
 	me := v.Actor.Person.String()
 	mine := map[record.ID]bool{}
 	for _, field := range []string{trait.FieldOwner, change.FieldImplementer} {
@@ -191,31 +192,31 @@ func (s routes) clashingChanges(_ context.Context, _ *struct{}) (*api.Body[Clash
 			mine[id] = true
 		}
 	}
-	for planned, clashes := range around.Clashing(func(planned *change.Planned) bool { return mine[planned.ID] }) {
+	for planned, clashes := range schedule.Clashing(func(planned *change.Planned) bool { return mine[planned.ID] }) {
 		one := ClashingChange{Change: v.LinkedView(planned.ID)}
-		for _, clash := range clashes {
-			one.Clashes = append(one.Clashes, clashView(v, &clash))
+		for _, conflict := range clashes {
+			one.Clashes = append(one.Clashes, conflictView(v, &conflict))
 		}
 		all.Changes = append(all.Changes, one)
 	}
 	return api.Respond(all, nil)
 }
 
-func (s routes) risk(ctx context.Context, in *api.ByID) (*api.Body[RiskView], error) {
-	v, state, err := s.change(ctx, "api.risk", in.ID)
+func (s routes) getRisk(ctx context.Context, in *api.ByID) (*api.Body[RiskView], error) {
+	v, state, err := s.loadChange(ctx, "api.risk", in.ID)
 	if err != nil {
 		return nil, err
 	}
-	return api.Respond(riskOf(v, state), nil)
+	return api.Respond(assessRisk(v, state), nil)
 }
 
-func riskOf(v *api.Services, state *record.State) RiskView {
+func assessRisk(v *api.Services, state *record.State) RiskView {
 	scale := &changeconfig.Rules(v.Config.Words().Configuration()).Scale
 	answers := change.Answers(state.Shown(change.FieldRiskAnswers))
-	said := v.Desk.SaidOn(state)
-	facts := change.FactsOf(said.Value, said.Elements, said.Of, said.Written)
+	values := v.Desk.SaidOn(state)
+	facts := change.FactsOf(values.Value, values.Elements, values.Of, values.Written)
 	found := scale.Assess(answers, facts)
-	view := RiskView{Questions: []RiskQuestion{}, Risk: state.Shown(change.FieldRisk).AsText(), Sum: found.Sum, Most: found.Most, Condition: found.Condition}
+	view := RiskView{Questions: []RiskQuestion{}, Risk: state.Shown(change.FieldRisk).AsText(), Sum: found.Sum, MaxSum: found.Most, Condition: found.Condition}
 	if found.Score >= 0 {
 		view.Score = &found.Score
 	}
@@ -225,7 +226,7 @@ func riskOf(v *api.Services, state *record.State) RiskView {
 			one.Answer = &place
 		}
 		if question.Key == change.QuestionHistory {
-			past, by := pastOf(v, state)
+			past, by := worstTrackRecord(v, state)
 			if least, known := past.Answer(); known {
 				one.Past = &RiskPast{TrackRecordView(past), by, least}
 			}
@@ -237,7 +238,7 @@ func riskOf(v *api.Services, state *record.State) RiskView {
 
 func (s routes) answerRisk(ctx context.Context, in *riskInput) (*api.Body[RiskView], error) {
 	const op = "api.answerRisk"
-	v, state, err := s.change(ctx, op, in.ID)
+	v, state, err := s.loadChange(ctx, op, in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -252,8 +253,9 @@ func (s routes) answerRisk(ctx context.Context, in *riskInput) (*api.Body[RiskVi
 		}
 		all[key] = record.Text(strconv.Itoa(place))
 	}
-	// The past is written down as an answer: were it looked up with each edit, another change's failure would void this one's approval.
-	past, _ := pastOf(v, state)
+	// The track record is stored as an answer. If it were looked up on every edit, another change's failure would invalidate this one's
+	// approval.
+	past, _ := worstTrackRecord(v, state)
 	if least, known := past.Answer(); known {
 		given := change.Answers(record.Named(all))[change.QuestionHistory]
 		all[change.QuestionHistory] = record.Text(strconv.Itoa(max(given, least)))
@@ -267,5 +269,5 @@ func (s routes) answerRisk(ctx context.Context, in *riskInput) (*api.Body[RiskVi
 	if err != nil {
 		return nil, err
 	}
-	return api.Respond(riskOf(v, state), nil)
+	return api.Respond(assessRisk(v, state), nil)
 }

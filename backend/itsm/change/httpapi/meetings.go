@@ -18,10 +18,10 @@ import (
 	"holdfast/backend/itsm/change/meeting"
 )
 
-// Agenda is what a meeting of the change advisory board has before it.
+// Agenda is the agenda of a meeting of the change advisory board (CAB).
 type Agenda struct {
-	Items     []AgendaItem `json:"items" doc:"the first to begin first"`
-	Present   []api.Ref    `json:"present" doc:"who has let the chair note their answers"`
+	Items     []AgendaItem `json:"items" doc:"earliest start first"`
+	Present   []api.Ref    `json:"present" doc:"the attendees, whose votes the chair may record"`
 	InSession bool         `json:"inSession"`
 	Chairing  bool         `json:"chairing" doc:"you are its chair"`
 	Attending bool         `json:"attending" doc:"you are among those present"`
@@ -32,10 +32,10 @@ type AgendaItem struct {
 	Part   string         `json:"part" enum:"decide,review,preapproved,discussed"`
 	Change api.LinkedView `json:"change"`
 	api.ChangeBrief
-	ReviewBy *time.Time        `json:"reviewBy,omitempty" doc:"of an emergency"`
+	ReviewBy *time.Time        `json:"reviewBy,omitempty" doc:"the review deadline of an emergency change"`
 	Approval *api.ApprovalView `json:"approval,omitempty"`
-	SpeakFor []api.Ref         `json:"speakFor" doc:"whose answer yours is as well"`
-	Minutes  []string          `json:"minutes" doc:"what was noted of it in this meeting"`
+	SpeakFor []api.Ref         `json:"speakFor" doc:"the approvers for whom your vote also counts"`
+	Minutes  []string          `json:"minutes" doc:"the minutes on this change in this meeting"`
 }
 
 type minuteInput struct {
@@ -54,12 +54,12 @@ type attendInput struct {
 }
 
 func (s routes) registerMeetings(router huma.API) {
-	api.Handle(router, http.MethodGet, "/meetings/{id}/agenda", "get-agenda", "The changes that a meeting of the board has before it", s.agenda)
+	api.Handle(router, http.MethodGet, "/meetings/{id}/agenda", "get-agenda", "The changes that a meeting of the board has before it", s.getAgenda)
 	api.Handle(router, http.MethodPost, "/meetings/{id}/minutes", "add-minute", "Note what was said of a change in a meeting", s.addMinute)
 	api.Handle(router, http.MethodPost, "/meetings/{id}/attendance", "attend", "Let the chair of a meeting note your answers, or leave it", s.attend)
 }
 
-func (s routes) meeting(ctx context.Context, op, id string) (*api.Services, *record.State, error) {
+func (s routes) loadMeeting(ctx context.Context, op, id string) (*api.Services, *record.State, error) {
 	v, state, err := s.LoadRecord(ctx, op, id)
 	if err == nil && state.Kind != meeting.Meeting {
 		err = fault.New(fault.NotFound, op, "This is no meeting.")
@@ -67,23 +67,23 @@ func (s routes) meeting(ctx context.Context, op, id string) (*api.Services, *rec
 	return v, state, err
 }
 
-func (s routes) agenda(ctx context.Context, in *api.ByID) (*api.Body[Agenda], error) {
-	v, held, err := s.meeting(ctx, "api.agenda", in.ID)
+func (s routes) getAgenda(ctx context.Context, in *api.ByID) (*api.Body[Agenda], error) {
+	v, cab, err := s.loadMeeting(ctx, "api.agenda", in.ID)
 	if err != nil {
 		return nil, err
 	}
-	chair := held.Shown(meeting.FieldChair).AsRef()
-	present := meeting.Present(held, chair)
+	chair := cab.Shown(meeting.FieldChair).AsRef()
+	present := meeting.Present(cab, chair)
 	agenda := Agenda{
-		Present: v.Refs(present), InSession: held.Shown(trait.FieldStatus).AsText() == meeting.InSession,
+		Present: v.Refs(present), InSession: cab.Shown(trait.FieldStatus).AsText() == meeting.InSession,
 		Chairing: chair == v.Actor.Person, Attending: slices.Contains(present, v.Actor.Person),
 	}
-	agenda.Items, err = agendaItems(v, held)
+	agenda.Items, err = agendaItems(v, cab)
 	return api.Respond(agenda, err)
 }
 
-func agendaItems(v *api.Services, held *record.State) ([]AgendaItem, error) {
-	links, err := v.Desk.Links(held)
+func agendaItems(v *api.Services, cab *record.State) ([]AgendaItem, error) {
+	links, err := v.Desk.Links(cab)
 	if err != nil {
 		return nil, err
 	}
@@ -104,16 +104,16 @@ func agendaItems(v *api.Services, held *record.State) ([]AgendaItem, error) {
 		if state == nil || state.Kind != change.Change {
 			continue
 		}
-		part := meeting.PartFor(held, meeting.TopicOf(state), pinned)
+		part := meeting.PartFor(cab, meeting.TopicOf(state), pinned)
 		if part == "" {
 			continue
 		}
 		item := AgendaItem{
-			Part: part, Change: v.LinkedView(id), ChangeBrief: *briefOf(r, state),
-			ReviewBy: reviewBy(v, state), Approval: v.ApprovalView(state), SpeakFor: []api.Ref{}, Minutes: meeting.Minutes(held, id),
+			Part: part, Change: v.LinkedView(id), ChangeBrief: *changeSummary(r, state),
+			ReviewBy: reviewDeadline(v, state), Approval: v.ApprovalView(state), SpeakFor: []api.Ref{}, Minutes: meeting.Minutes(cab, id),
 		}
 		if part == meeting.ToDecide {
-			item.SpeakFor = v.Refs(v.Desk.Approvals().SpeaksFor(state, held.ID, v.Actor.Person))
+			item.SpeakFor = v.Refs(v.Desk.Approvals().SpeaksFor(state, cab.ID, v.Actor.Person))
 		}
 		items = append(items, item)
 	}
@@ -125,29 +125,29 @@ func agendaItems(v *api.Services, held *record.State) ([]AgendaItem, error) {
 
 func (s routes) addMinute(ctx context.Context, in *minuteInput) (*api.Body[api.RecordView], error) {
 	const op = "api.addMinute"
-	v, held, err := s.meeting(ctx, op, in.ID)
+	v, cab, err := s.loadMeeting(ctx, op, in.ID)
 	if err != nil {
 		return nil, err
 	}
-	_, about, err := s.change(ctx, op, in.Body.Change)
+	_, about, err := s.loadChange(ctx, op, in.Body.Change)
 	if err != nil {
 		return nil, err
 	}
-	if _, err := v.Desk.Link(ctx, v.Actor, held.ID, link.RelatesTo, about.ID); err != nil {
+	if _, err := v.Desk.Link(ctx, v.Actor, cab.ID, link.RelatesTo, about.ID); err != nil {
 		return nil, err
 	}
 	minute := meeting.Minute(about.ID, v.NumberOf(about), in.Body.Text)
-	return v.Edit(ctx, held.ID, "note", record.Mutation{Op: record.OpAppend, Field: trait.FieldNotes, Value: minute})
+	return v.Edit(ctx, cab.ID, "note", record.Mutation{Op: record.OpAppend, Field: trait.FieldNotes, Value: minute})
 }
 
 func (s routes) attend(ctx context.Context, in *attendInput) (*api.Body[api.RecordView], error) {
-	v, held, err := s.meeting(ctx, "api.attend", in.ID)
+	v, cab, err := s.loadMeeting(ctx, "api.attend", in.ID)
 	if err != nil {
 		return nil, err
 	}
 	chair, action := record.ID{}, "leave_meeting"
 	if in.Body.Present {
-		chair, action = held.Shown(meeting.FieldChair).AsRef(), "attend"
+		chair, action = cab.Shown(meeting.FieldChair).AsRef(), "attend"
 	}
-	return v.Edit(ctx, held.ID, action, record.Mutation{Op: record.OpAppend, Field: meeting.FieldAttendance, Value: meeting.Attending(chair)})
+	return v.Edit(ctx, cab.ID, action, record.Mutation{Op: record.OpAppend, Field: meeting.FieldAttendance, Value: meeting.Attending(chair)})
 }

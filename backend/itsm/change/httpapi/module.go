@@ -18,7 +18,7 @@ func Module() api.Module {
 		Kinds: map[string]api.Presenter{
 			change.Change: {
 				TemplateField:     change.FieldProcedure,
-				ApprovalBrief:     briefOf,
+				ApprovalBrief:     changeSummary,
 				UnroutedApprovals: map[string][]string{change.FieldType: {change.Emergency}, query.FacetPhase: {string(workflow.Open)}},
 			},
 			meeting.Meeting: {HostsVotes: true},
@@ -31,7 +31,7 @@ type routes struct{ *api.Server }
 
 func register(router huma.API, server *api.Server) {
 	s := routes{server}
-	s.registerAftermath(router)
+	s.registerOutcomes(router)
 	s.registerChangeCalendar(router)
 	s.registerChanges(router)
 	s.registerMeetings(router)

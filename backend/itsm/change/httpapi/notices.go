@@ -19,13 +19,13 @@ import (
 	"holdfast/backend/itsm/change"
 )
 
-// ChangeNotice is what those whom a change affects could be told now.
+// ChangeNotice is a draft notice to the people whom a change affects.
 type ChangeNotice struct {
-	When      string    `json:"when" enum:",before,during,after" doc:"before, during or after; empty: there is nothing to tell yet"`
+	When      string    `json:"when" enum:",before,during,after" doc:"before, during or after; empty if there is nothing to announce yet"`
 	Text      string    `json:"text"`
-	People    []api.Ref `json:"people" doc:"who uses or owns what it touches, or what hangs on that, and who watches it"`
+	People    []api.Ref `json:"people" doc:"the users and owners of impacted records, and the change's watchers"`
 	Addresses []string  `json:"addresses" doc:"their e-mail addresses"`
-	Sent      bool      `json:"sent" doc:"they were told since its state or its times last changed"`
+	Sent      bool      `json:"sent" doc:"a notice was sent since its state or times last changed"`
 }
 
 type noticeInput struct {
@@ -46,7 +46,7 @@ func (s routes) registerNotices(router huma.API) {
 }
 
 func (s routes) draftNotice(ctx context.Context, in *noticeInput) (*api.Body[ChangeNotice], error) {
-	v, state, err := s.change(ctx, "api.draftNotice", in.ID)
+	v, state, err := s.loadChange(ctx, "api.draftNotice", in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -55,18 +55,18 @@ func (s routes) draftNotice(ctx context.Context, in *noticeInput) (*api.Body[Cha
 	if err != nil || view.When == "" {
 		return api.Respond(view, err)
 	}
-	affected, err := affectedBy(v, state)
+	affected, err := noticeRecipients(v, state)
 	for _, person := range affected {
 		view.People = append(view.People, *v.Ref(person.ID))
 		if address := person.Shown(identity.FieldEmail).AsText(); address != "" {
 			view.Addresses = append(view.Addresses, address)
 		}
 	}
-	view.Text = noticeOf(v, state, reader).Text(reader.Translate)
+	view.Text = buildNotice(v, state, reader).Text(reader.Translate)
 	return api.Respond(view, err)
 }
 
-func noticeOf(v *api.Services, state *record.State, reader api.Localizer) *change.Notice {
+func buildNotice(v *api.Services, state *record.State, reader api.Localizer) *change.Notice {
 	at := func(field string) string {
 		instant := state.Shown(field).AsInstant().Time()
 		return reader.DateTimeWithZone(instant)
@@ -78,7 +78,7 @@ func noticeOf(v *api.Services, state *record.State, reader api.Localizer) *chang
 		Contact: v.Desk.NameOf(cmp.Or(state.Shown(trait.FieldOwner).AsRef(), state.Shown(change.FieldImplementer).AsRef())),
 	}
 	named := state.Refs(change.FieldServices)
-	touched := v.Refs(slices.DeleteFunc(hitBy(v, state), func(id record.ID) bool {
+	touched := v.Refs(slices.DeleteFunc(impactedRecords(v, state), func(id record.ID) bool {
 		hit := v.LinkedView(id)
 		return hit.Kind != catalog.Service || hit.Status != catalog.StageLive && !slices.Contains(named, id)
 	}))
@@ -92,10 +92,10 @@ func noticeOf(v *api.Services, state *record.State, reader api.Localizer) *chang
 	return notice
 }
 
-// affectedBy gives the people who are to hear of a change, but for whoever tells them and those who have left.
-func affectedBy(v *api.Services, state *record.State) ([]*record.State, error) {
+// noticeRecipients returns the people to notify of a change, except the actor and inactive people.
+func noticeRecipients(v *api.Services, state *record.State) ([]*record.State, error) {
 	ids := state.Refs(trait.FieldWatchers)
-	for _, id := range hitBy(v, state) {
+	for _, id := range impactedRecords(v, state) {
 		hit, err := v.Store.View(id)
 		if err != nil {
 			return nil, err
@@ -124,11 +124,11 @@ func affectedBy(v *api.Services, state *record.State) ([]*record.State, error) {
 
 func (s routes) sendNotice(ctx context.Context, in *sendNoticeInput) (*api.Body[api.RecordView], error) {
 	const op = "api.sendNotice"
-	v, state, err := s.change(ctx, op, in.ID)
+	v, state, err := s.loadChange(ctx, op, in.ID)
 	if err != nil {
 		return nil, err
 	}
-	affected, err := affectedBy(v, state)
+	affected, err := noticeRecipients(v, state)
 	if err != nil {
 		return nil, err
 	}

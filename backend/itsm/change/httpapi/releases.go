@@ -13,7 +13,7 @@ import (
 	"holdfast/backend/itsm/change/release"
 )
 
-// NotesDraft is what people could be told of a release.
+// ReleaseNotesDraft holds generated release notes.
 type NotesDraft struct {
 	Notes string `json:"notes" doc:"in Markdown; empty: the release contains nothing yet"`
 }
@@ -39,17 +39,17 @@ func (s routes) draftNotes(ctx context.Context, in *notesInput) (*api.Body[Notes
 	if in.Language == "de" {
 		words = release.Headings{New: "Was neu ist", Solved: "Was behoben ist", Outage: "Was Sie zwischendurch merken können"}
 	}
-	changes, err := contained(v, state, release.FieldChanges)
+	changes, err := referencedRecords(v, state, release.FieldChanges)
 	if err != nil {
 		return nil, err
 	}
-	fixes, err := contained(v, state, release.FieldFixes)
+	fixes, err := referencedRecords(v, state, release.FieldFixes)
 	if err != nil {
 		return nil, err
 	}
 	var content release.Content
 	for _, one := range changes {
-		item := item(v, one)
+		item := releaseItem(v, one)
 		if one.Shown(change.FieldOutage).AsFlag() {
 			content.Outage = append(content.Outage, item)
 		}
@@ -57,13 +57,13 @@ func (s routes) draftNotes(ctx context.Context, in *notesInput) (*api.Body[Notes
 		content.Changes = append(content.Changes, item)
 	}
 	for _, one := range fixes {
-		content.Fixes = append(content.Fixes, item(v, one))
+		content.Fixes = append(content.Fixes, releaseItem(v, one))
 	}
 	return api.Respond(NotesDraft{Notes: release.Notes(content, words)}, nil)
 }
 
-// contained gives the records that a field names, without those of sites that this device does not share.
-func contained(v *api.Services, state *record.State, field string) ([]*record.State, error) {
+// referencedRecords returns the records in a set field, omitting those that are not on this device.
+func referencedRecords(v *api.Services, state *record.State, field string) ([]*record.State, error) {
 	var all []*record.State
 	for _, element := range state.Fields[field].Elements {
 		one, err := v.Store.View(element.Value.AsRef())
@@ -77,7 +77,7 @@ func contained(v *api.Services, state *record.State, field string) ([]*record.St
 	return all, nil
 }
 
-func item(v *api.Services, state *record.State) release.Item {
+func releaseItem(v *api.Services, state *record.State) release.Item {
 	kind, _ := v.Kinds.Kind(state.Kind)
 	return release.Item{Number: state.Shown(record.FieldNumber).AsText(), Title: state.Shown(kind.Title).AsText()}
 }

@@ -20,11 +20,11 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// Schedule shows which changes are done when.
+// Schedule is the change schedule for a period.
 type Schedule struct {
-	Rows     []ScheduleRow     `json:"rows" doc:"by name; a change about several things is in several rows"`
-	Periods  []SchedulePeriod  `json:"periods" doc:"times for maintenance, and blackouts"`
-	Holidays []ScheduleHoliday `json:"holidays" doc:"of the calendar office"`
+	Rows     []ScheduleRow     `json:"rows" doc:"sorted by name; a change with several values appears in several rows"`
+	Periods  []SchedulePeriod  `json:"periods" doc:"maintenance windows and blackouts"`
+	Holidays []ScheduleHoliday `json:"holidays" doc:"the holidays of the calendar named office"`
 }
 
 // ScheduleHoliday is a day on which the office is closed.
@@ -33,11 +33,11 @@ type ScheduleHoliday struct {
 	Name string `json:"name"`
 }
 
-// ScheduleRow are the changes of one thing, team or person.
+// ScheduleRow holds the changes of one asset, service, team or person.
 type ScheduleRow struct {
-	About   *api.Ref          `json:"about" doc:"null: those about none"`
-	Changes []ScheduledChange `json:"changes" doc:"the first to begin first"`
-	Periods []int             `json:"periods" doc:"the places of the periods that hold for any of these changes"`
+	About   *api.Ref          `json:"about" doc:"null for changes without a value"`
+	Changes []ScheduledChange `json:"changes" doc:"earliest start first"`
+	Periods []int             `json:"periods" doc:"the indexes of the periods that apply to any of these changes"`
 }
 
 // ScheduledChange is a change with its time.
@@ -45,11 +45,11 @@ type ScheduledChange struct {
 	api.LinkedView
 	Start   time.Time `json:"start"`
 	End     time.Time `json:"end"`
-	Outage  bool      `json:"outage" doc:"people notice it"`
-	Clashes int       `json:"clashes" doc:"how many things it gets in the way of"`
+	Outage  bool      `json:"outage" doc:"the change causes an outage"`
+	Clashes int       `json:"clashes" doc:"the number of schedule conflicts"`
 }
 
-// SchedulePeriod is a time for maintenance, or one in which nothing is changed.
+// SchedulePeriod is a maintenance window or a blackout.
 type SchedulePeriod struct {
 	Label    string         `json:"label"`
 	Blackout bool           `json:"blackout"`
@@ -62,15 +62,15 @@ type scheduleInput struct {
 	By   string    `query:"by" enum:"assets,services,team,implementer" default:"services"`
 }
 
-const scheduleMost = 100 * 24 * time.Hour
+const maxScheduleLength = 100 * 24 * time.Hour
 
-func (s routes) schedule(_ context.Context, in *scheduleInput) (*api.Body[Schedule], error) {
+func (s routes) getSchedule(_ context.Context, in *scheduleInput) (*api.Body[Schedule], error) {
 	const op = "api.schedule"
 	v, err := s.Services(op)
 	if err != nil {
 		return nil, err
 	}
-	if length := in.To.Sub(in.From); length <= 0 || length > scheduleMost {
+	if length := in.To.Sub(in.From); length <= 0 || length > maxScheduleLength {
 		return nil, fault.New(fault.Invalid, op, "A schedule covers up to 100 days, and ends after it begins.")
 	}
 	rules := changeconfig.Rules(v.Config.Words().Configuration())
@@ -92,7 +92,7 @@ func (s routes) schedule(_ context.Context, in *scheduleInput) (*api.Body[Schedu
 	return api.Respond(schedule, nil)
 }
 
-// changesBetween gives the changes that are planned for some of [from, to), cancelled ones too.
+// changesBetween yields the changes whose planned time overlaps [from, to), including cancelled ones.
 func changesBetween(v *api.Services, from, to time.Time) iter.Seq2[*query.Row, *change.Planned] {
 	return func(yield func(*query.Row, *change.Planned) bool) {
 		table := v.Tables.For(change.Change)
@@ -113,16 +113,16 @@ func changesBetween(v *api.Services, from, to time.Time) iter.Seq2[*query.Row, *
 }
 
 func scheduleRows(v *api.Services, in *scheduleInput, around *change.Surroundings) []ScheduleRow {
-	clashing := map[record.ID]int{}
+	conflictCounts := map[record.ID]int{}
 	for planned, clashes := range around.Clashing(func(planned *change.Planned) bool { return planned.Start.Before(in.To) }) {
-		clashing[planned.ID] = len(clashes)
+		conflictCounts[planned.ID] = len(clashes)
 	}
 	table := v.Tables.For(change.Change)
 	byKey := map[string]*ScheduleRow{}
 	for row, planned := range changesBetween(v, in.From, in.To) {
 		scheduled := ScheduledChange{
 			LinkedView: v.LinkedView(row.ID), Start: planned.Start, End: planned.End, Outage: slices.Contains(table.Values(row, change.FieldOutage), query.Yes),
-			Clashes: clashing[row.ID],
+			Clashes: conflictCounts[row.ID],
 		}
 		if scheduled.Status == change.Cancelled {
 			continue
@@ -133,7 +133,7 @@ func scheduleRows(v *api.Services, in *scheduleInput, around *change.Surrounding
 		}
 		for _, key := range keys {
 			if byKey[key] == nil {
-				id, _ := api.ParseID(key) // none where a change is about nothing
+				id, _ := api.ParseID(key) // the zero id for changes without a value
 				byKey[key] = &ScheduleRow{About: v.Ref(id), Periods: []int{}}
 			}
 			line := byKey[key]
@@ -151,7 +151,7 @@ func scheduleRows(v *api.Services, in *scheduleInput, around *change.Surrounding
 		rows = append(rows, *row)
 	}
 	slices.SortFunc(rows, func(a, b ScheduleRow) int {
-		switch { // the one row of changes about nothing comes last
+		switch { // the row of changes without a value comes last
 		case a.About == nil:
 			return 1
 		case b.About == nil:

@@ -12,22 +12,22 @@ import (
 	continuityservice "holdfast/backend/itsm/continuity/service"
 )
 
-// Analysis is what follows from an impact analysis and the impact graph.
+// ImpactAnalysis is the result of checking a business impact analysis against the dependency graph.
 type Analysis struct {
-	Needs          []Need          `json:"needs" doc:"all that it cannot work without, the nearest first"`
+	Needs          []Need          `json:"needs" doc:"all its hard dependencies, nearest first"`
 	Contradictions []Contradiction `json:"contradictions"`
 }
 
-// Need is a service or an asset with what is promised for it, in minutes.
+// RecoveryDependency is a required service or asset with its RTO and RPO in minutes.
 type Need struct {
 	Record api.Ref `json:"record"`
-	RTO    int     `json:"rto" doc:"0: nothing"`
+	RTO    int     `json:"rto" doc:"0 if there is none"`
 	RPO    *int    `json:"rpo,omitempty"`
 }
 
-// Contradiction is a promise that cannot hold; times are minutes.
+// ObjectiveConflict is a recovery objective that cannot be met. Times are in minutes.
 type Contradiction struct {
-	Kind     string   `json:"kind" enum:"rto,rpo,harm" doc:"what it needs is back later, or loses more; or its own objective is later than can be borne"`
+	Kind     string   `json:"kind" enum:"rto,rpo,harm" doc:"rto: a dependency recovers later; rpo: a dependency loses more data; harm: its own RTO exceeds the tolerable downtime"`
 	Analysis api.Ref  `json:"analysis"`
 	On       *api.Ref `json:"on,omitempty"`
 	Wanted   int      `json:"wanted"`
@@ -35,16 +35,16 @@ type Contradiction struct {
 }
 
 func (s routes) registerAnalyses(router huma.API) {
-	api.Handle(router, http.MethodGet, "/continuity/analyses/{id}", "get-analysis", "What an impact analysis needs, and what contradicts it", api.WithReading(s.Server, analysis))
+	api.Handle(router, http.MethodGet, "/continuity/analyses/{id}", "get-analysis", "What an impact analysis needs, and what contradicts it", api.WithReading(s.Server, getImpactAnalysis))
 }
 
-func analysis(ctx context.Context, r *api.Reading, in *api.ByID) (Analysis, error) {
+func getImpactAnalysis(ctx context.Context, r *api.Reading, in *api.ByID) (Analysis, error) {
 	state, err := r.Find(ctx, bia.Kind, in.ID)
 	if err != nil {
 		return Analysis{}, err
 	}
 	needs := bia.Needs(state, r.Tables.Relations)
-	view := Analysis{Needs: []Need{}, Contradictions: contradictions(r, state, needs)}
+	view := Analysis{Needs: []Need{}, Contradictions: objectiveConflicts(r, state, needs)}
 	for _, id := range needs {
 		objective := continuityservice.Objectives(r.Shelf)[id]
 		view.Needs = append(view.Needs, Need{Record: *r.Ref(id), RTO: objective.RTO, RPO: rpoOf(objective)})
@@ -59,7 +59,7 @@ func rpoOf(objective bia.Objective) *int {
 	return &objective.RPO
 }
 
-func contradictions(r *api.Reading, analysis *record.State, needs []record.ID) []Contradiction {
+func objectiveConflicts(r *api.Reading, analysis *record.State, needs []record.ID) []Contradiction {
 	views := []Contradiction{}
 	for _, found := range bia.Contradictions(analysis, needs, continuityservice.Objectives(r.Shelf)) {
 		views = append(views, Contradiction{Kind: found.Kind, Analysis: *r.Ref(analysis.ID), On: r.Ref(found.On), Wanted: found.Wanted, Promised: found.Promised})

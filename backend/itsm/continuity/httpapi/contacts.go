@@ -19,25 +19,25 @@ import (
 	"holdfast/backend/itsm/continuity/plan"
 )
 
-// RoleContact is an emergency role, and how those who hold it are reached.
+// RoleContact is an emergency role with the contact details of its holder and deputy.
 type RoleContact struct {
 	Role     api.Ref  `json:"role"`
 	Holder   *Reach   `json:"holder,omitempty"`
 	Deputy   *Reach   `json:"deputy,omitempty"`
 	Hotline  string   `json:"hotline"`
 	CalledBy *api.Ref `json:"calledBy,omitempty"`
-	Depth    int      `json:"depth" doc:"in the call tree: how many calls lie before it"`
+	Depth    int      `json:"depth" doc:"its depth in the call tree"`
 }
 
-// Reach is how a person is reached in an emergency.
+// EmergencyContact is a person's emergency phone number.
 type Reach struct {
 	Person    api.Ref   `json:"person"`
 	Phone     string    `json:"phone"`
 	Confirmed time.Time `json:"confirmed,omitzero"`
-	Stale     bool      `json:"stale" doc:"they have not confirmed it for half a year"`
+	Stale     bool      `json:"stale" doc:"not confirmed for half a year"`
 }
 
-// CallTree are all roles, each followed by those that it calls.
+// CallTree lists all roles, each followed by the roles that it calls.
 type CallTree struct {
 	Contacts []RoleContact `json:"contacts"`
 	Own      *Reach        `json:"own,omitempty"`
@@ -50,15 +50,15 @@ type confirmInput struct {
 }
 
 func (s routes) registerContacts(router huma.API) {
-	api.Handle(router, http.MethodGet, "/continuity/contacts", "call-tree", "Who calls whom in an emergency", api.WithReading(s.Server, callTree))
+	api.Handle(router, http.MethodGet, "/continuity/contacts", "call-tree", "Who calls whom in an emergency", api.WithReading(s.Server, getCallTree))
 	api.Handle(router, http.MethodPost, "/continuity/contacts/confirm", "confirm-contact", "Say how you are reached", api.WithReading(s.Server, confirmContact))
 }
 
-func callTree(_ context.Context, r *api.Reading, _ *api.None) (CallTree, error) {
-	return CallTree{Contacts: contacts(r), Own: reach(r, r.Actor.Person)}, nil
+func getCallTree(_ context.Context, r *api.Reading, _ *api.None) (CallTree, error) {
+	return CallTree{Contacts: callTreeContacts(r), Own: emergencyContact(r, r.Actor.Person)}, nil
 }
 
-func contacts(r *api.Reading) []RoleContact {
+func callTreeContacts(r *api.Reading) []RoleContact {
 	var roles []plan.Role
 	for _, state := range r.Shelf.All(plan.KindRole, nil) {
 		role, _ := plan.RoleOf(r.Shelf, state.ID)
@@ -66,23 +66,23 @@ func contacts(r *api.Reading) []RoleContact {
 	}
 	contacts := []RoleContact{}
 	for _, call := range plan.CallTree(roles) {
-		contact := contactOf(r, call.ID)
+		contact := roleContact(r, call.ID)
 		contact.Depth = call.Depth
 		contacts = append(contacts, *contact)
 	}
 	return contacts
 }
 
-// contactOf gives nil for a role that is gone.
-func contactOf(r *api.Reading, id record.ID) *RoleContact {
+// roleContact returns the contact details of a role, or nil if the role does not exist.
+func roleContact(r *api.Reading, id record.ID) *RoleContact {
 	role, there := plan.RoleOf(r.Shelf, id)
 	if !there {
 		return nil
 	}
-	return &RoleContact{Role: *r.Ref(id), Holder: reach(r, role.Holder), Deputy: reach(r, role.Deputy), Hotline: role.Hotline, CalledBy: r.Ref(role.CalledBy)}
+	return &RoleContact{Role: *r.Ref(id), Holder: emergencyContact(r, role.Holder), Deputy: emergencyContact(r, role.Deputy), Hotline: role.Hotline, CalledBy: r.Ref(role.CalledBy)}
 }
 
-func reach(r *api.Reading, id record.ID) *Reach {
+func emergencyContact(r *api.Reading, id record.ID) *Reach {
 	person := r.Shelf.One(id)
 	if person == nil {
 		return nil

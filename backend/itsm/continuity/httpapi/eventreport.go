@@ -16,8 +16,8 @@ import (
 	"holdfast/backend/itsm/continuity/plan"
 )
 
-// happenings are what a report calls the lines of a timeline and the standings of steps.
-var happenings = map[string]string{
+// eventLabels maps timeline entries and step statuses to their labels in a report.
+var eventLabels = map[string]string{
 	"started": "Started the plan", "attached": "Attached", "ended": "End",
 	plan.Begun: "Begun", plan.Done: "Done", plan.Skipped: "Not needed", plan.Reopened: "Opened again",
 	plan.Noted: "Note", string(plan.LeftOut): "Not needed", string(plan.Ready): "Not ticked", string(plan.Waiting): "Not ticked",
@@ -34,7 +34,7 @@ func eventReport(ctx context.Context, r *api.Reading, in *api.LocalizedByID, rea
 		return nil, err
 	}
 	view, first := eventView(r, event), event.Records[0]
-	view.Timeline = timeline(r, event)
+	view.Timeline = eventTimeline(r, event)
 	title, occasion := first.Shown(trait.FieldTitle).AsText(), "Report of an exercise"
 	if view.Real {
 		occasion = "Report of an emergency"
@@ -45,8 +45,8 @@ func eventReport(ctx context.Context, r *api.Reading, in *api.LocalizedByID, rea
 	}
 	p := pdf.New(letter)
 	p.Title(reader.Translate(occasion)+" "+r.NumberOf(first), title)
-	outcomeOnPaper(p, event, &view, reader)
-	delaysOnPaper(p, &view, reader)
+	printOutcome(p, event, &view, reader)
+	printDelays(p, &view, reader)
 	var results []string
 	for _, state := range event.Records {
 		if result := state.Shown(plan.FieldResult).AsText(); result != "" && !slices.Contains(results, result) {
@@ -58,37 +58,37 @@ func eventReport(ctx context.Context, r *api.Reading, in *api.LocalizedByID, rea
 	if err := r.PrintTasks(p, first, reader); err != nil {
 		return nil, err
 	}
-	stepsOnPaper(p, &view, reader)
+	printSteps(p, &view, reader)
 	p.Heading(reader.Translate("Timeline"))
 	for _, line := range view.Timeline {
 		step := ""
 		if line.Step > 0 {
-			step = view.Steps[line.Step-1].numbered()
+			step = view.Steps[line.Step-1].numberedTitle()
 		}
-		what, entered := api.JoinNonEmpty(": ", reader.Translate(happenings[line.What]), step), reader.Labelled("Entered by", line.EnteredBy.TitleOrEmpty())
+		what, entered := api.JoinNonEmpty(": ", reader.Translate(eventLabels[line.What]), step), reader.Labelled("Entered by", line.EnteredBy.TitleOrEmpty())
 		p.Text(api.JoinNonEmpty(" · ", reader.TimeOfDay(&line.At, view.Start), line.By.TitleOrEmpty(), what, line.Answer, line.Text, entered))
 	}
 	return api.DownloadPDF(letter.Title, p)
 }
 
-func (step *CourseStep) numbered() string { return strconv.Itoa(step.Number) + ". " + step.Title }
+func (step *CourseStep) numberedTitle() string { return strconv.Itoa(step.Number) + ". " + step.Title }
 
-// against holds a time against its objective.
-func against(s api.Localizer, actual, objective int) string {
+// compareWithObjective describes whether a duration met its objective. Both are in minutes.
+func compareWithObjective(s api.Localizer, actual, objective int) string {
 	if actual > objective {
 		return fmt.Sprintf(s.Translate("%s, missed by %s"), s.Minutes(objective), s.Minutes(actual-objective))
 	}
 	return fmt.Sprintf(s.Translate("%s, reached"), s.Minutes(objective))
 }
 
-func againstRTO(s api.Localizer, actual, rto int) string {
+func compareWithRTO(s api.Localizer, actual, rto int) string {
 	if rto == 0 {
 		return "–"
 	}
-	return against(s, actual, rto)
+	return compareWithObjective(s, actual, rto)
 }
 
-func outcomeOnPaper(p *pdf.Paper, event *plan.Event, view *EventView, reader api.Localizer) {
+func printOutcome(p *pdf.Paper, event *plan.Event, view *EventView, reader api.Localizer) {
 	facts := []pdf.Field{{Name: reader.Translate("Start"), Value: reader.DateTime(view.Start)}, {Name: reader.Translate("End"), Value: reader.TimeOfDay(&view.Ended, time.Time{})}}
 	switch {
 	case view.Ended.IsZero():
@@ -100,7 +100,7 @@ func outcomeOnPaper(p *pdf.Paper, event *plan.Event, view *EventView, reader api
 	}
 	facts = append(facts,
 		pdf.Field{Name: reader.Translate("Back after"), Value: reader.Minutes(view.Recovery)},
-		pdf.Field{Name: reader.Translate("Objective"), Value: againstRTO(reader, view.Recovery, view.RTO)},
+		pdf.Field{Name: reader.Translate("Objective"), Value: compareWithRTO(reader, view.Recovery, view.RTO)},
 	)
 	if view.DataLost != nil {
 		facts = append(facts, pdf.Field{Name: reader.Translate("Data lost"), Value: reader.Minutes(*view.DataLost)})
@@ -111,16 +111,16 @@ func outcomeOnPaper(p *pdf.Paper, event *plan.Event, view *EventView, reader api
 	for _, one := range view.Services {
 		rpo := "–"
 		if one.RPO != nil && view.DataLost != nil {
-			rpo = against(reader, *view.DataLost, *one.RPO)
+			rpo = compareWithObjective(reader, *view.DataLost, *one.RPO)
 		}
-		services.Rows = append(services.Rows, []string{one.Service.Title, reader.Minutes(one.Back), againstRTO(reader, one.Back, one.RTO), rpo})
+		services.Rows = append(services.Rows, []string{one.Service.Title, reader.Minutes(one.Back), compareWithRTO(reader, one.Back, one.RTO), rpo})
 	}
 	if len(services.Rows) > 0 {
 		p.Table(services)
 	}
 }
 
-func delaysOnPaper(p *pdf.Paper, view *EventView, reader api.Localizer) {
+func printDelays(p *pdf.Paper, view *EventView, reader api.Localizer) {
 	late := reader.NewTable("Step", "Who", "Late by", "Lay waiting", "What was noted")
 	for _, step := range view.Steps {
 		if step.Late == 0 {
@@ -133,7 +133,7 @@ func delaysOnPaper(p *pdf.Paper, view *EventView, reader api.Localizer) {
 			}
 		}
 		waited := reader.Duration(int64(max(step.Begin-step.Ready, 0)))
-		late.Rows = append(late.Rows, []string{step.numbered(), api.JoinTitles(step.People), reader.Minutes(step.Late), waited, api.JoinNonEmpty("\n", noted...)})
+		late.Rows = append(late.Rows, []string{step.numberedTitle(), api.JoinTitles(step.People), reader.Minutes(step.Late), waited, api.JoinNonEmpty("\n", noted...)})
 	}
 	if len(late.Rows) > 0 {
 		p.Heading(reader.Translate("What was late, and why"))
@@ -141,12 +141,12 @@ func delaysOnPaper(p *pdf.Paper, view *EventView, reader api.Localizer) {
 	}
 }
 
-func stepsOnPaper(p *pdf.Paper, view *EventView, reader api.Localizer) {
+func printSteps(p *pdf.Paper, view *EventView, reader api.Localizer) {
 	steps := reader.NewTable("Step", "Who", "Status", "Planned", "Took", "Done after")
 	for _, step := range view.Steps {
-		standing := api.JoinNonEmpty(": ", reader.Translate(happenings[step.Standing]), strings.Join(step.Given, " / "))
-		row := []string{step.numbered(), api.JoinTitles(step.People), standing, reader.Minutes(step.Minutes)}
-		if step.Standing == string(plan.Finished) {
+		status := api.JoinNonEmpty(": ", reader.Translate(eventLabels[step.Status]), strings.Join(step.Given, " / "))
+		row := []string{step.numberedTitle(), api.JoinTitles(step.People), status, reader.Minutes(step.Minutes)}
+		if step.Status == string(plan.Finished) {
 			row = append(row, reader.Minutes(step.End-step.Begin), reader.Minutes(step.End))
 		}
 		steps.Rows = append(steps.Rows, row)

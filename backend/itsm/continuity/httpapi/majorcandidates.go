@@ -20,41 +20,41 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// MajorCandidate is an incident as far as it may be a major one.
+// MajorCandidate is an incident with the reasons why it may be a major incident.
 type MajorCandidate struct {
 	Incident api.LinkedView  `json:"incident"`
 	Reasons  []string        `json:"reasons" enum:"priority,service,parts" doc:"the rules that propose it"`
-	Major    *api.LinkedView `json:"major,omitempty" doc:"where somebody has proposed it, or the incident that it is part of"`
+	Major    *api.LinkedView `json:"major,omitempty" doc:"the major incident, if this incident or its parent was proposed as one"`
 }
 
-// MajorCandidates are those that nobody has decided on, the newest first.
+// MajorCandidates lists the candidates that nobody has decided on, newest first.
 type MajorCandidates struct {
 	Candidates []MajorCandidate `json:"candidates"`
 }
 
-// An emergency is news: the rules look at the newest open incidents of the last days.
+// Only the newest open incidents of the last few days are candidates.
 const (
-	candidateAge    = 3 * 24 * time.Hour
-	candidatesAmong = 5 * limit.PageRowsMax
+	maxCandidateAge     = 3 * 24 * time.Hour
+	maxIncidentsScanned = 5 * limit.PageRowsMax
 )
 
-var unresolved = []string{string(workflow.Open), string(workflow.Paused)}
+var unresolvedPhases = []string{string(workflow.Open), string(workflow.Paused)}
 
-func majorCandidates(_ context.Context, r *api.Reading, _ *api.None) (MajorCandidates, error) {
+func listMajorCandidates(_ context.Context, r *api.Reading, _ *api.None) (MajorCandidates, error) {
 	found := MajorCandidates{Candidates: []MajorCandidate{}}
 	newest := query.Request{
-		Filters: map[string][]string{query.FacetKind: {ticket.Incident}, query.FacetPhase: unresolved},
-		Ranges:  map[string][]query.Range{query.OrderCreated: {{From: clock.At(r.AsOf.Add(-candidateAge))}}},
+		Filters: map[string][]string{query.FacetKind: {ticket.Incident}, query.FacetPhase: unresolvedPhases},
+		Ranges:  map[string][]query.Range{query.OrderCreated: {{From: clock.At(r.AsOf.Add(-maxCandidateAge))}}},
 		Order:   query.OrderCreated, Descending: true, Limit: limit.PageRowsMax,
 	}
-	for among := candidatesAmong; newest.Offset < among; newest.Offset += newest.Limit {
+	for among := maxIncidentsScanned; newest.Offset < among; newest.Offset += newest.Limit {
 		page, err := r.Tables.For(ticket.Incident).List(newest)
 		if err != nil {
 			return found, err
 		}
 		among = min(among, page.Total)
 		for i := range page.Rows {
-			if row := &page.Rows[i]; len(majorReasons(r, row)) > 0 && majorOf(r, row.ID) == nil {
+			if row := &page.Rows[i]; len(majorReasons(r, row)) > 0 && findMajorIncident(r, row.ID) == nil {
 				found.Candidates = append(found.Candidates, MajorCandidate{Incident: r.LinkedView(row.ID), Reasons: majorReasons(r, row)})
 			}
 		}
@@ -62,24 +62,25 @@ func majorCandidates(_ context.Context, r *api.Reading, _ *api.None) (MajorCandi
 	return found, nil
 }
 
-func ticketMajor(ctx context.Context, r *api.Reading, in *api.ByID) (MajorCandidate, error) {
+func getMajorCandidate(ctx context.Context, r *api.Reading, in *api.ByID) (MajorCandidate, error) {
 	incident, err := r.Find(ctx, ticket.Incident, in.ID)
 	if err != nil {
 		return MajorCandidate{}, err
 	}
-	view := MajorCandidate{Incident: r.LinkedView(incident.ID), Reasons: []string{}, Major: majorOf(r, incident.ID)}
-	if row, listed := r.Tables.Row(incident.ID); listed && slices.Contains(unresolved, r.Desk.PhaseOf(incident)) {
+	view := MajorCandidate{Incident: r.LinkedView(incident.ID), Reasons: []string{}, Major: findMajorIncident(r, incident.ID)}
+	if row, listed := r.Tables.Row(incident.ID); listed && slices.Contains(unresolvedPhases, r.Desk.PhaseOf(incident)) {
 		view.Reasons = majorReasons(r, &row)
 	}
 	return view, nil
 }
 
+// majorReasons returns the rules by which an incident qualifies as a major incident.
 func majorReasons(r *api.Reading, row *query.Row) []string {
 	table, class := r.Tables.For(ticket.Incident), ""
 	if id, err := api.ParseID(cmp.Or(table.Values(row, trait.FieldService)...)); err == nil && r.Shelf.One(id) != nil {
 		class = r.Shelf.One(id).Shown(catalog.FieldContinuityClass).AsText()
 	}
-	// A link is kept by either of its records, and most incidents have too few to be read for them.
+	// Either record can store a link. Count the links first, since most incidents have too few to be worth reading.
 	rules, parts := continuityconfig.MajorIncidentRules(r.Config.Words().Configuration()), 0
 	if len(table.Values(row, record.FieldLinks))+len(r.Tables.Pointing(row.ID)) >= rules.Parts {
 		parts = len(r.Shelf.LinkedAs(link.HasPart, row.ID))
@@ -87,8 +88,8 @@ func majorReasons(r *api.Reading, row *query.Row) []string {
 	return rules.Reasons(cmp.Or(table.Values(row, trait.FieldPriority)...), class, parts)
 }
 
-// majorOf gives the major incident of a ticket or of the one that it is part of, rather one that was not rejected; nil: there is none.
-func majorOf(r *api.Reading, id record.ID) (found *api.LinkedView) {
+// findMajorIncident returns the major incident of a ticket or of its parent, or nil. It prefers one that was not rejected.
+func findMajorIncident(r *api.Reading, id record.ID) (found *api.LinkedView) {
 	for _, incident := range slices.Insert(r.Shelf.LinkedAs(link.PartOf, id), 0, id) {
 		for _, one := range r.LinkedViews(r.Shelf.Naming(major.Kind, major.FieldIncident, incident)) {
 			if found == nil || found.Status == major.Rejected {

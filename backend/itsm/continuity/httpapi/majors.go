@@ -18,25 +18,25 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// OpenMajor is a major incident with what is due next.
+// OpenMajor is a major incident with its next deadlines.
 type OpenMajor struct {
 	Major     api.LinkedView `json:"major"`
 	UpdateDue time.Time      `json:"updateDue,omitzero"`
 	ReviewDue time.Time      `json:"reviewDue,omitzero"`
-	Yours     bool           `json:"yours" doc:"you lead it, or tell people of it while it is active"`
+	Yours     bool           `json:"yours" doc:"you lead it, or are responsible for communication while it is active"`
 }
 
-// MajorView is a major incident with all that hangs on it.
+// MajorView is a major incident with its tickets and updates.
 type MajorView struct {
 	OpenMajor
 	Incident api.LinkedView   `json:"incident"`
-	Reports  []api.LinkedView `json:"reports" doc:"the incident and its parts"`
-	Others   []api.LinkedView `json:"others" doc:"proposals for the same incident that were made on devices which were cut off"`
-	Public   bool             `json:"public" doc:"the status page shows an outage for it that is not over"`
-	Updates  []MajorUpdate    `json:"updates" doc:"oldest first, with those of the others"`
+	Reports  []api.LinkedView `json:"reports" doc:"the incident and its child tickets"`
+	Others   []api.LinkedView `json:"others" doc:"proposals for the same incident that were made on offline devices"`
+	Public   bool             `json:"public" doc:"the status page shows an ongoing outage for it"`
+	Updates  []MajorUpdate    `json:"updates" doc:"oldest first, including those of the other proposals"`
 }
 
-// MajorUpdate is who was told what, and when.
+// MajorUpdate is a status update that was sent for a major incident.
 type MajorUpdate struct {
 	At      time.Time `json:"at"`
 	By      *api.Ref  `json:"by,omitempty"`
@@ -46,26 +46,26 @@ type MajorUpdate struct {
 	Others  string    `json:"others"`
 }
 
-// NewUpdate is what people are to be told of a major incident.
+// MajorUpdateRequest is a status update to send for a major incident.
 type NewUpdate struct {
 	Text    string `json:"text"`
-	Callers bool   `json:"callers,omitempty" doc:"as a reply on its ticket and on all open parts of that"`
-	Public  bool   `json:"public,omitempty" doc:"on the status page"`
-	Heading string `json:"heading,omitempty" doc:"of the outage that the first public update makes; its service when left out"`
-	Others  string `json:"others,omitempty" doc:"whom you have told yourself, and how"`
+	Callers bool   `json:"callers,omitempty" doc:"send it as a reply on the ticket and all its open child tickets"`
+	Public  bool   `json:"public,omitempty" doc:"publish it on the status page"`
+	Heading string `json:"heading,omitempty" doc:"the title of the outage that the first public update creates; defaults to the service's name"`
+	Others  string `json:"others,omitempty" doc:"whom you informed yourself, and how"`
 }
 
-type tellInput struct {
+type majorUpdateInput struct {
 	api.ByID
 	Body NewUpdate
 }
 
 func (s routes) registerMajors(router huma.API) {
-	api.Handle(router, http.MethodGet, "/majors/candidates", "major-candidates", "Incidents that the rules propose as major", api.WithReading(s.Server, majorCandidates))
-	api.Handle(router, http.MethodGet, "/tickets/{id}/major", "ticket-major", "Whether an incident is a major one, or may be", api.WithReading(s.Server, ticketMajor))
+	api.Handle(router, http.MethodGet, "/majors/candidates", "major-candidates", "Incidents that the rules propose as major", api.WithReading(s.Server, listMajorCandidates))
+	api.Handle(router, http.MethodGet, "/tickets/{id}/major", "ticket-major", "Whether an incident is a major one, or may be", api.WithReading(s.Server, getMajorCandidate))
 	api.Handle(router, http.MethodPost, "/tickets/{id}/major", "propose-major", "Propose an incident as a major one", api.WithReading(s.Server, proposeMajor))
 	api.Handle(router, http.MethodGet, "/majors/{id}", "get-major", "A major incident's clocks and updates", api.WithReading(s.Server, getMajor))
-	api.Handle(router, http.MethodPost, "/majors/{id}/updates", "tell", "Tell people how a major incident stands", api.WithReading(s.Server, tell))
+	api.Handle(router, http.MethodPost, "/majors/{id}/updates", "tell", "Tell people how a major incident stands", api.WithReading(s.Server, postMajorUpdate))
 }
 
 func openMajor(r *api.Reading, state *record.State) OpenMajor {
@@ -74,8 +74,8 @@ func openMajor(r *api.Reading, state *record.State) OpenMajor {
 	if resolved := major.Since(state, major.Resolved); !resolved.IsZero() {
 		view.ReviewDue = changeconfig.Rules(words.Configuration()).ReviewDue(resolved)
 	}
-	holds := func(role string) bool { return state.Shown(role).AsRef() == r.Actor.Person }
-	view.Yours = holds(major.FieldLead) || holds(major.FieldCommunication) && !view.UpdateDue.IsZero()
+	hasRole := func(role string) bool { return state.Shown(role).AsRef() == r.Actor.Person }
+	view.Yours = hasRole(major.FieldLead) || hasRole(major.FieldCommunication) && !view.UpdateDue.IsZero()
 	return view
 }
 
@@ -107,16 +107,16 @@ func proposeMajor(ctx context.Context, r *api.Reading, in *api.ByID) (api.Record
 	return r.RecordResponse(continuityservice.ProposeMajor(ctx, r.Desk, r.Actor, incident))
 }
 
-func tell(ctx context.Context, r *api.Reading, in *tellInput) (api.RecordView, error) {
+func postMajorUpdate(ctx context.Context, r *api.Reading, in *majorUpdateInput) (api.RecordView, error) {
 	state, err := r.Find(ctx, major.Kind, in.ID)
 	if err != nil {
 		return api.RecordView{}, err
 	}
-	telling := continuityservice.MajorUpdate{
+	update := continuityservice.MajorUpdate{
 		Update:  major.Update{Text: in.Body.Text, Public: in.Body.Public, Others: in.Body.Others},
 		Callers: in.Body.Callers, Heading: in.Body.Heading, Next: r.AsOf.Add(continuityconfig.MajorIncidentRules(r.Config.Words().Configuration()).Interval(state)),
 	}
-	if err := continuityservice.PostMajorUpdate(ctx, r.Desk, r.Actor, state, telling); err != nil {
+	if err := continuityservice.PostMajorUpdate(ctx, r.Desk, r.Actor, state, update); err != nil {
 		return api.RecordView{}, err
 	}
 	return r.RecordResponse(r.Store.View(state.ID))

@@ -14,7 +14,7 @@ func Module() api.Module {
 		Routes: register,
 		Kinds: map[string]api.Presenter{
 			plan.KindEvent: {PDF: eventPDF},
-			plan.KindPlan:  {PDFSection: planOnPaper},
+			plan.KindPlan:  {PDFSection: printPlan},
 		},
 	}
 }

@@ -14,14 +14,14 @@ import (
 	"holdfast/backend/itsm/monitoring/alert"
 )
 
-// knownOutage is an outage with the services that it names and what is said of it.
+// knownOutage is an outage with its directly affected services and its view.
 type knownOutage struct {
 	outage.Outage
 	services []record.ID
 	view     OutageView
 }
 
-// reportedOutages gives those that people wrote down and that were not over at an instant.
+// reportedOutages returns the outages that users recorded and that had not ended by from.
 func reportedOutages(r *api.Reading, from time.Time) (known []knownOutage) {
 	table := r.Tables.For(outage.Kind)
 	for _, id := range table.Having(nil) {
@@ -38,7 +38,8 @@ func reportedOutages(r *api.Reading, from time.Time) (known []knownOutage) {
 	return known
 }
 
-// eventOutages gives those of the services that a real event brings back, each until it is, under the service's name.
+// eventOutages returns an outage for each service that a real continuity event restores. It lasts until the service is back, and is
+// titled with the service's name.
 func eventOutages(r *api.Reading, from time.Time) (known []knownOutage) {
 	for _, state := range r.Shelf.All(plan.KindEvent, map[string][]string{plan.FieldOccasion: {plan.Real}}) {
 		records := plan.RecordsOf(r.Shelf, state)
@@ -60,8 +61,8 @@ func eventOutages(r *api.Reading, from time.Time) (known []knownOutage) {
 	return known
 }
 
-// alertedOutages gives those that critical alerts about a service tell of, one for all that overlap. They bear the service's name: what a tool wrote is not
-// meant for the public.
+// alertedOutages derives outages from the critical alerts of each service, merging those that overlap. They are titled with the
+// service's name, because alert texts are not meant for the public.
 func alertedOutages(r *api.Reading, from time.Time) (known []knownOutage) {
 	table := r.Tables.For(alert.Kind)
 	for _, service := range ServicesInUse(r) {

@@ -18,8 +18,8 @@ import (
 	"holdfast/backend/itsm/continuity/plan"
 )
 
-// packing is an emergency pack that is being put together.
-type packing struct {
+// packBuilder assembles the chapters of an emergency pack.
+type packBuilder struct {
 	*api.Reading
 	order    emergencypack.Order
 	reader   api.Localizer
@@ -32,11 +32,12 @@ type chapter struct {
 	write       func(api.Document)
 }
 
-// rebuilding is the runbook that every pack has: whoever needs it has no Holdfast to ask.
-const rebuilding = ownRunbooks + "rebuild-from-a-laptop.md"
+// rebuildRunbook is part of every pack, because Holdfast is unavailable when it is needed.
+const rebuildRunbook = builtInRunbookPrefix + "rebuild-from-a-laptop.md"
 
-func (p *packing) layOut(ctx context.Context, documents ...api.Document) error {
-	all, err := planRunbooks(ctx, p.Reading, nil)
+// render collects all chapters and writes them to each document.
+func (p *packBuilder) render(ctx context.Context, documents ...api.Document) error {
+	all, err := listPlanRunbooks(ctx, p.Reading, nil)
 	if err != nil {
 		return err
 	}
@@ -48,7 +49,7 @@ func (p *packing) layOut(ctx context.Context, documents ...api.Document) error {
 	for i, one := range p.chapters {
 		titles[i] = api.JoinNonEmpty(": ", one.what, one.title)
 	}
-	role, _ := api.ParseID(p.order.Role) // none is for all
+	role, _ := api.ParseID(p.order.Role) // the zero id selects all roles
 	for _, d := range documents {
 		d.Title(p.reader.Labelled("As of", p.reader.DateTimeWithZone(p.AsOf)), api.JoinNonEmpty(" · ", p.reader.Translate("Emergency pack"), p.SiteName(p.order.Site), p.Ref(role).TitleOrEmpty()))
 		d.Text(p.reader.Translate("Call people, choose the plan, note the time of each step."))
@@ -62,48 +63,50 @@ func (p *packing) layOut(ctx context.Context, documents ...api.Document) error {
 	return p.Shelf.Err()
 }
 
-func (p *packing) addTable(title string, table pdf.Table) {
+func (p *packBuilder) addTable(title string, table pdf.Table) {
 	if len(table.Rows) > 0 {
 		p.chapters = append(p.chapters, chapter{title: p.reader.Translate(title), write: func(d api.Document) { d.Table(table) }})
 	}
 }
 
-// onPaper gives a name and a number that no line breaks in two.
-func (reach *Reach) onPaper(between string) string {
+// printable returns the name and phone number, with non-breaking spaces in the number.
+func (reach *Reach) printable(separator string) string {
 	if reach == nil {
 		return ""
 	}
-	return api.JoinNonEmpty(between, reach.Person.Title, strings.ReplaceAll(reach.Phone, " ", "\u00a0"))
+	return api.JoinNonEmpty(separator, reach.Person.Title, strings.ReplaceAll(reach.Phone, " ", "\u00a0"))
 }
 
-func (c *RoleContact) onPaper() string {
-	return c.Role.Title + " (" + cmp.Or(api.JoinNonEmpty(", ", c.Holder.onPaper(" "), c.Hotline), "–") + ")"
+func (c *RoleContact) printable() string {
+	return c.Role.Title + " (" + cmp.Or(api.JoinNonEmpty(", ", c.Holder.printable(" "), c.Hotline), "–") + ")"
 }
 
-func (p *packing) addContacts() {
+func (p *packBuilder) addContacts() {
 	cell := func(reach *Reach) string {
 		if reach != nil && reach.Stale {
-			return reach.onPaper("\n") + "\n" + p.reader.Translate("(not confirmed)")
+			return reach.printable("\n") + "\n" + p.reader.Translate("(not confirmed)")
 		}
-		return reach.onPaper("\n")
+		return reach.printable("\n")
 	}
 	table := p.reader.NewTable("Role", "Who", "Deputy", "Is called by")
-	for _, one := range contacts(p.Reading) {
+	for _, one := range callTreeContacts(p.Reading) {
 		table.Rows = append(table.Rows, []string{one.Role.Title, api.JoinNonEmpty("\n", cell(one.Holder), one.Hotline), cell(one.Deputy), one.CalledBy.TitleOrEmpty()})
 	}
 	p.addTable("Call tree", table)
 }
 
-func (p *packing) ordered(step CourseStep) bool {
+// isForSelectedRole reports whether a step belongs to the role for which the pack is made.
+func (p *packBuilder) isForSelectedRole(step CourseStep) bool {
 	return step.Role != nil && step.Role.Role.ID == p.order.Role
 }
 
-// addPlans gives the paths of the runbooks that their steps name. Drafts are among them, and say so: on that day one is better than none.
-func (p *packing) addPlans() (runbooks []string) {
+// addPlans adds a chapter for each plan and returns the paths of the runbooks that their steps refer to. Drafts are included and
+// marked, since in an emergency a draft is better than nothing.
+func (p *packBuilder) addPlans() (runbooks []string) {
 	for _, state := range plansInUse(p.Reading) {
-		course, _ := planned(p.Reading, state)
+		course, _ := plannedSchedule(p.Reading, state)
 		elsewhere := p.order.Site != "" && !p.Shelf.IsFor(state, plan.FieldSite, p.order.Site)
-		if len(course.Steps) == 0 || elsewhere || p.order.Role != "" && !slices.ContainsFunc(course.Steps, p.ordered) {
+		if len(course.Steps) == 0 || elsewhere || p.order.Role != "" && !slices.ContainsFunc(course.Steps, p.isForSelectedRole) {
 			continue
 		}
 		for _, step := range course.Steps {
@@ -115,46 +118,46 @@ func (p *packing) addPlans() (runbooks []string) {
 		}
 		p.chapters = append(p.chapters, chapter{what: what, title: state.Shown(trait.FieldTitle).AsText(), write: func(d api.Document) {
 			d.Markdown(state.Shown(trait.FieldDescription).AsText(), true)
-			p.writeCourse(d, course)
+			p.writeSchedule(d, course)
 		}})
 	}
 	return runbooks
 }
 
-// planOnPaper writes the steps of a plan as a pack has them.
-func planOnPaper(ctx context.Context, r *api.Reading, d api.Document, state *record.State, reader api.Localizer) error {
-	all, err := planRunbooks(ctx, r, nil)
-	course, _ := planned(r, state)
-	(&packing{Reading: r, reader: reader, runbooks: all.Runbooks}).writeCourse(d, course)
+// printPlan writes the steps of a plan in the layout of the emergency pack.
+func printPlan(ctx context.Context, r *api.Reading, d api.Document, state *record.State, reader api.Localizer) error {
+	all, err := listPlanRunbooks(ctx, r, nil)
+	course, _ := plannedSchedule(r, state)
+	(&packBuilder{Reading: r, reader: reader, runbooks: all.Runbooks}).writeSchedule(d, course)
 	return cmp.Or(err, r.Shelf.Err())
 }
 
-func (p *packing) writeCourse(d api.Document, course Course) {
+func (p *packBuilder) writeSchedule(d api.Document, course Course) {
 	d.Text(p.reader.Labelled("Back after", p.reader.Minutes(course.Recovery)) + " · " + p.reader.Labelled("Objective", p.reader.Duration(int64(course.RTO))))
 	for _, step := range course.Steps {
 		p.writeStep(d, step)
 	}
 }
 
-func (p *packing) writeStep(d api.Document, step CourseStep) {
-	say, fact := p.reader.Translate, p.reader.Labelled
+func (p *packBuilder) writeStep(d api.Document, step CourseStep) {
+	translate, fact := p.reader.Translate, p.reader.Labelled
 	var after, marks, lines []string
 	for _, number := range step.After {
 		after = append(after, strconv.Itoa(number))
 	}
-	if p.ordered(step) {
-		marks = append(marks, say("YOUR STEP"))
+	if p.isForSelectedRole(step) {
+		marks = append(marks, translate("YOUR STEP"))
 	}
 	marks = append(marks, p.reader.Minutes(step.Minutes), fact("After step", strings.Join(after, ", ")), fact("Only if", strings.Join(step.OnlyIf, ", ")))
 	if step.Slack == 0 {
-		marks = append(marks, say("Critical path"))
+		marks = append(marks, translate("Critical path"))
 	}
 	lines = append(lines, api.JoinNonEmpty(" · ", marks...))
 	if step.Role != nil {
-		lines = append(lines, fact("Who", step.Role.onPaper()), fact("Deputy", step.Role.Deputy.onPaper(" ")))
+		lines = append(lines, fact("Who", step.Role.printable()), fact("Deputy", step.Role.Deputy.printable(" ")))
 	}
 	for _, contact := range step.Contacts {
-		lines = append(lines, fact("Whom to call", contact.onPaper()))
+		lines = append(lines, fact("Whom to call", contact.printable()))
 	}
 	if at := slices.IndexFunc(p.runbooks, func(one api.Runbook) bool { return one.Path == step.Runbook }); at >= 0 {
 		lines = append(lines, fact("Runbook", p.runbooks[at].Title))
@@ -162,34 +165,34 @@ func (p *packing) writeStep(d api.Document, step CourseStep) {
 	if len(step.Answers) > 0 {
 		lines = append(lines, fact("Decide", "☐ "+strings.Join(step.Answers, "   ☐ ")))
 	}
-	d.Heading("☐ " + step.numbered())
-	d.Text(api.JoinNonEmpty("\n", append(lines, say("Begun ________   Done ________   By ________________"))...))
+	d.Heading("☐ " + step.numberedTitle())
+	d.Text(api.JoinNonEmpty("\n", append(lines, translate("Begun ________   Done ________   By ________________"))...))
 	d.Markdown(step.Text, true)
 }
 
-// addRunbooks adds those that are named, and to the pack for all roles every one of the organisation.
-func (p *packing) addRunbooks(named []string) {
+// addRunbooks adds the named runbooks and rebuildRunbook. A pack for all roles also gets every runbook of the organisation.
+func (p *packBuilder) addRunbooks(named []string) {
 	for _, runbook := range p.runbooks {
-		general := p.order.Role == "" && !strings.HasPrefix(runbook.Path, ownRunbooks)
-		if !general && runbook.Path != rebuilding && !slices.Contains(named, runbook.Path) {
+		general := p.order.Role == "" && !strings.HasPrefix(runbook.Path, builtInRunbookPrefix)
+		if !general && runbook.Path != rebuildRunbook && !slices.Contains(named, runbook.Path) {
 			continue
 		}
 		text := strings.TrimSpace(runbook.Text)
-		if strings.HasPrefix(text, "# ") { // the chapter has its title
+		if strings.HasPrefix(text, "# ") { // the chapter already has a title
 			_, text, _ = strings.Cut(text, "\n")
 		}
 		p.chapters = append(p.chapters, chapter{what: p.reader.Translate("Runbook"), title: runbook.Title, write: func(d api.Document) { d.Markdown(text, false) }})
 	}
 }
 
-// Classes of assets, by what a recovery needs of them.
+// Asset classes, grouped by their part in a recovery.
 var (
 	networkClasses   = []string{"network_device", "access_point", "internet_line", "domain"}
 	workplaceClasses = []string{"computer", "laptop", "desktop", "screen", "phone", "tablet", "printer", "software", "other", query.None}
 )
 
-// addAssets lists the network, and all else that does not stand on people's desks. Spares in stock are among it.
-func (p *packing) addAssets() {
+// addAssets lists the network equipment and all other assets except workplace equipment, including spares in stock.
+func (p *packBuilder) addAssets() {
 	wanted := map[string][]string{
 		asset.FieldClass:  slices.DeleteFunc(p.Tables.For(asset.Asset).Keys(asset.FieldClass), func(class string) bool { return slices.Contains(workplaceClasses, class) }),
 		asset.FieldStatus: {asset.InUse, asset.InStock, asset.InRepair},
@@ -202,21 +205,21 @@ func (p *packing) addAssets() {
 	}
 	network, systems := p.reader.NewTable("Name", "Address", "Place", "Model"), p.reader.NewTable("Name", "Address", "Place", "Model")
 	for _, state := range p.Shelf.All(asset.Asset, wanted) {
-		said := func(field string) string { return state.Shown(field).AsText() }
-		class, table := said(asset.FieldClass), &systems
+		text := func(field string) string { return state.Shown(field).AsText() }
+		class, table := text(asset.FieldClass), &systems
 		if slices.Contains(networkClasses, class) {
 			table = &network
 		}
-		maker := said(asset.FieldManufacturer)
+		maker := text(asset.FieldManufacturer)
 		var hosts []record.ID
 		for _, relation := range p.Tables.Relations(state.ID, []string{link.RunsOn, link.PartOf}) {
 			hosts = append(hosts, relation.To)
 		}
 		table.Rows = append(table.Rows, []string{
-			said(asset.FieldName) + "\n" + p.Label(asset.Asset, asset.FieldClass, class),
-			api.JoinNonEmpty("\n", said(record.OwnPrefix+"ip_address"), said(record.OwnPrefix+"mac_address")),
-			api.JoinNonEmpty("\n", said(asset.FieldLocation), api.JoinTitles(p.Refs(hosts))),
-			api.JoinNonEmpty("\n", api.JoinNonEmpty(" ", maker, strings.TrimPrefix(said(asset.FieldModel), maker+" ")), said(asset.FieldSerial)),
+			text(asset.FieldName) + "\n" + p.Label(asset.Asset, asset.FieldClass, class),
+			api.JoinNonEmpty("\n", text(record.OwnPrefix+"ip_address"), text(record.OwnPrefix+"mac_address")),
+			api.JoinNonEmpty("\n", text(asset.FieldLocation), api.JoinTitles(p.Refs(hosts))),
+			api.JoinNonEmpty("\n", api.JoinNonEmpty(" ", maker, strings.TrimPrefix(text(asset.FieldModel), maker+" ")), text(asset.FieldSerial)),
 		})
 	}
 	slices.SortFunc(network.Rows, slices.Compare)

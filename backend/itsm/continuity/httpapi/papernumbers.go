@@ -14,7 +14,7 @@ import (
 	"holdfast/backend/itsm/continuity/plan"
 )
 
-// NumberKeeper is the desktop at which numbers on paper are given out, among those of this site that reach each other.
+// PaperNumberIssuer is the desktop that issues ticket numbers on paper, elected among the site's connected desktops.
 type NumberKeeper struct {
 	Device api.Ref  `json:"device"`
 	Person *api.Ref `json:"person,omitempty"`
@@ -22,15 +22,15 @@ type NumberKeeper struct {
 }
 
 func (s routes) registerPaperNumbers(router huma.API) {
-	api.Handle(router, http.MethodGet, "/continuity/numbers", "number-keeper", "Who gives out numbers on paper here", api.WithReading(s.Server, numberKeeper))
-	api.HandleDownload(router, "/continuity/numbers/labels", "paper-numbers", "A new sheet of numbers for reports on paper", api.MediaPDF, api.WithDocument(s.Server, paperNumbers))
+	api.Handle(router, http.MethodGet, "/continuity/numbers", "number-keeper", "Who gives out numbers on paper here", api.WithReading(s.Server, getPaperNumberIssuer))
+	api.HandleDownload(router, "/continuity/numbers/labels", "paper-numbers", "A new sheet of numbers for reports on paper", api.MediaPDF, api.WithDocument(s.Server, printPaperNumbers))
 }
 
-func numberKeeper(_ context.Context, r *api.Reading, _ *api.None) (NumberKeeper, error) {
+func getPaperNumberIssuer(_ context.Context, r *api.Reading, _ *api.None) (NumberKeeper, error) {
 	own := identity.DeviceRecord(r.Device)
 	desktops := []record.ID{own}
 	for _, peer := range r.Sync.Status().Peers {
-		id, _ := api.ParseID(peer.Device) // any other names no record
+		id, _ := api.ParseID(peer.Device) // an invalid id matches no record
 		device := r.Shelf.One(id)
 		if peer.Connected && device != nil && device.Shown(identity.FieldSite).AsText() == r.Actor.Site && len(device.Shown(identity.FieldPerson)) > 0 {
 			desktops = append(desktops, id)
@@ -44,8 +44,8 @@ func numberKeeper(_ context.Context, r *api.Reading, _ *api.None) (NumberKeeper,
 	return keeper, nil
 }
 
-// paperNumbers prints each number three times in a row: for the caller, for the slip, and for the thing that is broken.
-func paperNumbers(_ context.Context, r *api.Reading, _ *api.Reader, reader api.Localizer) (*huma.StreamResponse, error) {
+// printPaperNumbers prints each number on three labels: for the requester, for the paper slip and for the faulty device.
+func printPaperNumbers(_ context.Context, r *api.Reading, _ *api.Reader, reader api.Localizer) (*huma.StreamResponse, error) {
 	const pages = 3
 	var lot [5]byte
 	if _, err := rand.Read(lot[:]); err != nil {

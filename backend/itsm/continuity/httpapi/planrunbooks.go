@@ -13,18 +13,19 @@ import (
 	"holdfast/build/docs"
 )
 
-// ownRunbooks begins the paths of the runbooks that come with the program.
-const ownRunbooks = "holdfast/"
+// builtInRunbookPrefix starts the paths of the runbooks that ship with Holdfast.
+const builtInRunbookPrefix = "holdfast/"
 
 type fromRunbookInput struct {
 	Body struct {
-		Path  string `json:"path,omitempty" doc:"of a runbook, such as runbooks/site-cut-off.md or holdfast/lost-node.md"`
-		Text  string `json:"text,omitempty" maxLength:"500000" doc:"any other one, in Markdown"`
-		Title string `json:"title,omitempty" doc:"where the text has none"`
+		Path  string `json:"path,omitempty" doc:"a runbook's path, such as runbooks/site-cut-off.md or holdfast/lost-node.md"`
+		Text  string `json:"text,omitempty" maxLength:"500000" doc:"a runbook in Markdown, instead of path"`
+		Title string `json:"title,omitempty" doc:"used if the text has no title"`
 	}
 }
 
-func planRunbooks(ctx context.Context, r *api.Reading, _ *api.None) (api.Runbooks, error) {
+// listPlanRunbooks returns the published runbooks, followed by the built-in ones.
+func listPlanRunbooks(ctx context.Context, r *api.Reading, _ *api.None) (api.Runbooks, error) {
 	published, err := r.Config.Runbooks(ctx)
 	if err != nil {
 		return api.Runbooks{}, err
@@ -39,15 +40,15 @@ func planRunbooks(ctx context.Context, r *api.Reading, _ *api.None) (api.Runbook
 			return api.Runbooks{}, err
 		}
 		heading, _, _ := strings.Cut(text, "\n")
-		all = append(all, api.Runbook{Path: ownRunbooks + name + ".md", Title: "Holdfast: " + strings.Trim(heading, "# \r"), Text: text, HTML: renderer.HTML(text)})
+		all = append(all, api.Runbook{Path: builtInRunbookPrefix + name + ".md", Title: "Holdfast: " + strings.Trim(heading, "# \r"), Text: text, HTML: renderer.HTML(text)})
 	}
 	return api.Runbooks{Runbooks: all}, nil
 }
 
-func planFromRunbook(ctx context.Context, r *api.Reading, in *fromRunbookInput) (api.RecordView, error) {
+func createPlanFromRunbook(ctx context.Context, r *api.Reading, in *fromRunbookInput) (api.RecordView, error) {
 	runbook := api.Runbook{Title: cmp.Or(in.Body.Title, "Runbook"), Text: in.Body.Text}
 	if in.Body.Path != "" {
-		all, err := planRunbooks(ctx, r, nil)
+		all, err := listPlanRunbooks(ctx, r, nil)
 		if err != nil {
 			return api.RecordView{}, err
 		}

@@ -19,44 +19,44 @@ import (
 	continuityservice "holdfast/backend/itsm/continuity/service"
 )
 
-// Course is the steps of a plan or of an event with their times, all in minutes from the start of the outage.
+// RecoverySchedule holds the steps of a plan or an event. All times are minutes from the start of the outage.
 type Course struct {
-	Steps    []CourseStep  `json:"steps" doc:"each behind those that it waits for"`
+	Steps    []CourseStep  `json:"steps" doc:"in dependency order"`
 	Services []ServiceBack `json:"services"`
-	Recovery int           `json:"recovery" doc:"when the last service is back"`
+	Recovery int           `json:"recovery" doc:"when the last service is restored"`
 	RTO      int           `json:"rto" doc:"0: there is no objective"`
 }
 
-// CourseStep is one step. Times are actual ones as far as there are any.
+// RecoveryStep is one step of a RecoverySchedule. It has actual times where they are known, and forecasts otherwise.
 type CourseStep struct {
 	Key       string        `json:"key"`
 	Number    int           `json:"number"`
-	Own       string        `json:"own" doc:"the plan's own step that it is, or that includes it"`
+	Own       string        `json:"own" doc:"the plan's direct step that is or includes this step"`
 	Title     string        `json:"title"`
 	From      string        `json:"from" doc:"the included plan that it comes from"`
-	HTML      string        `json:"html" doc:"how it is done, sanitised"`
+	HTML      string        `json:"html" doc:"the instructions, sanitised"`
 	Text      string        `json:"-"`
 	Runbook   string        `json:"runbook" doc:"its path"`
 	Contacts  []RoleContact `json:"contacts"`
 	Role      *RoleContact  `json:"role,omitempty"`
-	People    []api.Ref     `json:"people" doc:"all who began or did it, or else whose it is"`
+	People    []api.Ref     `json:"people" doc:"everybody who started or finished it, or else its assignee"`
 	After     []int         `json:"after" doc:"numbers of steps"`
-	Answers   []string      `json:"answers" doc:"of a decision"`
-	Given     []string      `json:"given" doc:"several where people decided apart"`
+	Answers   []string      `json:"answers" doc:"the options of a decision"`
+	Given     []string      `json:"given" doc:"the chosen options; several if people decided separately"`
 	OnlyIf    []string      `json:"onlyIf" doc:"the answers with which it is needed"`
-	Standing  string        `json:"standing" enum:"waiting,ready,begun,done,left_out"`
+	Status    string        `json:"standing" enum:"waiting,ready,begun,done,left_out"`
 	Minutes   int           `json:"minutes" doc:"as planned"`
 	Ready     int           `json:"ready"`
 	Begin     int           `json:"begin"`
 	End       int           `json:"end"`
-	Late      int           `json:"late" doc:"its own delay: waiting for others does not count"`
+	Late      int           `json:"late" doc:"its own delay, not counting time spent waiting for other steps"`
 	Slack     int           `json:"slack" doc:"0 on the critical path"`
-	ToDeputy  bool          `json:"toDeputy" doc:"it was not taken up in time"`
+	ToDeputy  bool          `json:"toDeputy" doc:"it passed to the deputy because it was not started in time"`
 	Mine      bool          `json:"mine"`
-	Contested bool          `json:"contested" doc:"two people changed its record without seeing each other"`
+	Contested bool          `json:"contested" doc:"its record has a sync conflict"`
 }
 
-// ServiceBack is when a service works again.
+// ServiceRecovery says when a service is restored.
 type ServiceBack struct {
 	Service api.Ref `json:"service"`
 	Back    int     `json:"back"`
@@ -64,40 +64,40 @@ type ServiceBack struct {
 	RPO     *int    `json:"rpo,omitempty"`
 }
 
-// PlanView is a plan as it would run.
+// PlanView is a plan with its forecast schedule.
 type PlanView struct {
 	Course
-	Own      []OwnStep     `json:"own" doc:"its own steps, as they were written"`
+	Own      []OwnStep     `json:"own" doc:"the plan's direct steps, as written"`
 	Findings []PlanFinding `json:"findings"`
 }
 
-// OwnStep is a step that others of its plan can wait for.
+// DirectStep is a step of the plan itself, on which its other steps can depend.
 type OwnStep struct {
 	ID      string   `json:"id"`
 	Title   string   `json:"title"`
 	Answers []string `json:"answers"`
 }
 
-// PlanFinding is something that is wrong with a plan.
+// PlanFinding is a defect in a plan.
 type PlanFinding struct {
 	Sentence string   `json:"sentence"`
-	Blocks   bool     `json:"blocks" doc:"the plan is not put into force with it"`
+	Blocks   bool     `json:"blocks" doc:"it prevents the plan from being put into force"`
 	About    *api.Ref `json:"about,omitempty"`
 }
 
 func (s routes) registerPlans(router huma.API) {
-	api.Handle(router, http.MethodGet, "/plans/{id}/course", "plan-course", "A plan's steps, critical path and faults", api.WithReading(s.Server, planCourse))
-	api.Handle(router, http.MethodGet, "/plans/runbooks", "plan-runbooks", "The organisation's runbooks, and Holdfast's own", api.WithReading(s.Server, planRunbooks))
-	api.Handle(router, http.MethodPost, "/plans/from-runbook", "plan-from-runbook", "Make a plan of a runbook", api.WithReading(s.Server, planFromRunbook))
+	api.Handle(router, http.MethodGet, "/plans/{id}/course", "plan-course", "A plan's steps, critical path and faults", api.WithReading(s.Server, getPlanSchedule))
+	api.Handle(router, http.MethodGet, "/plans/runbooks", "plan-runbooks", "The organisation's runbooks, and Holdfast's own", api.WithReading(s.Server, listPlanRunbooks))
+	api.Handle(router, http.MethodPost, "/plans/from-runbook", "plan-from-runbook", "Make a plan of a runbook", api.WithReading(s.Server, createPlanFromRunbook))
 }
 
-func planCourse(ctx context.Context, r *api.Reading, in *api.ByID) (PlanView, error) {
+func getPlanSchedule(ctx context.Context, r *api.Reading, in *api.ByID) (PlanView, error) {
 	state, err := r.Find(ctx, plan.KindPlan, in.ID)
 	if err != nil {
 		return PlanView{}, err
 	}
-	course, findings := planned(r, state)
-	view := PlanView{Course: rendered(r, course), Own: []OwnStep{}, Findings: []PlanFinding{}}
+	course, findings := plannedSchedule(r, state)
+	view := PlanView{Course: withRenderedInstructions(r, course), Own: []OwnStep{}, Findings: []PlanFinding{}}
 	for _, finding := range findings {
 		view.Findings = append(view.Findings, PlanFinding{Sentence: finding.Sentence, Blocks: finding.Blocks, About: r.Ref(finding.About)})
 	}
@@ -107,19 +107,19 @@ func planCourse(ctx context.Context, r *api.Reading, in *api.ByID) (PlanView, er
 	return view, nil
 }
 
-// planned gives a plan's course as it is written.
-func planned(r *api.Reading, state *record.State) (Course, []plan.Finding) {
+// plannedSchedule returns the forecast schedule of a plan and its defects.
+func plannedSchedule(r *api.Reading, state *record.State) (Course, []plan.Finding) {
 	forecast, findings := plan.Check(r.Shelf, state)
 	objectives := continuityservice.Objectives(r.Shelf)
-	return course(r, forecast, plan.RTO(state, slices.Collect(maps.Keys(forecast.Back)), objectives), objectives), findings
+	return buildSchedule(r, forecast, plan.RTO(state, slices.Collect(maps.Keys(forecast.Back)), objectives), objectives), findings
 }
 
-func course(r *api.Reading, forecast *plan.Forecast, rto int, objectives map[record.ID]bia.Objective) Course {
+func buildSchedule(r *api.Reading, forecast *plan.Forecast, rto int, objectives map[record.ID]bia.Objective) Course {
 	course := Course{Steps: []CourseStep{}, Services: []ServiceBack{}, Recovery: forecast.Recovery(), RTO: rto}
 	numbers := map[string]int{}
 	for i := range forecast.Steps {
 		numbers[forecast.Steps[i].Key] = i + 1
-		course.Steps = append(course.Steps, courseStep(r, &forecast.Steps[i], forecast.Start, numbers))
+		course.Steps = append(course.Steps, recoveryStepView(r, &forecast.Steps[i], forecast.Start, numbers))
 	}
 	for id, at := range forecast.Back {
 		course.Services = append(course.Services, ServiceBack{
@@ -132,19 +132,19 @@ func course(r *api.Reading, forecast *plan.Forecast, rto int, objectives map[rec
 	return course
 }
 
-func courseStep(r *api.Reading, p *plan.Progress, start time.Time, numbers map[string]int) CourseStep {
+func recoveryStepView(r *api.Reading, p *plan.Progress, start time.Time, numbers map[string]int) CourseStep {
 	own, _, _ := strings.Cut(p.Key, "/")
 	people := p.By
 	if len(people) == 0 && p.Open() {
 		people = []record.ID{p.Person}
 	}
 	step := CourseStep{
-		Key: p.Key, Number: numbers[p.Key], Own: own, Title: p.Title, From: p.From, Contacts: []RoleContact{}, Role: contactOf(r, p.Role), People: r.Refs(people),
-		After: []int{}, Answers: append([]string{}, p.Answers...), Given: append([]string{}, p.Given...), OnlyIf: []string{}, Standing: string(p.Standing),
+		Key: p.Key, Number: numbers[p.Key], Own: own, Title: p.Title, From: p.From, Contacts: []RoleContact{}, Role: roleContact(r, p.Role), People: r.Refs(people),
+		After: []int{}, Answers: append([]string{}, p.Answers...), Given: append([]string{}, p.Given...), OnlyIf: []string{}, Status: string(p.Standing),
 		Minutes: p.Minutes, Ready: plan.Minutes(p.Ready.Sub(start)), Begin: plan.Minutes(p.Begin.Sub(start)), End: plan.Minutes(p.End.Sub(start)),
 		Late: max(plan.Minutes(p.Delay), 0), Slack: plan.Minutes(p.Slack), ToDeputy: p.ToDeputy, Mine: slices.Contains(people, r.Actor.Person),
 	}
-	if p.ToDeputy && step.Role.Holder != nil { // whoever comes late may still take it
+	if p.ToDeputy && step.Role.Holder != nil { // the role's holder can still take the step
 		step.Mine = step.Mine || step.Role.Holder.Person.ID == r.Actor.Person.String()
 	}
 	for _, key := range p.After {
@@ -158,7 +158,7 @@ func courseStep(r *api.Reading, p *plan.Progress, start time.Time, numbers map[s
 		row, _ := r.Tables.Row(state.ID)
 		step.Text, step.Runbook, step.Contested = state.Shown(trait.FieldDescription).AsText(), state.Shown(plan.FieldRunbook).AsText(), row.Conflicts > 0
 		for _, id := range state.Refs(plan.FieldContacts) {
-			if contact := contactOf(r, id); contact != nil {
+			if contact := roleContact(r, id); contact != nil {
 				step.Contacts = append(step.Contacts, *contact)
 			}
 		}
@@ -166,8 +166,8 @@ func courseStep(r *api.Reading, p *plan.Progress, start time.Time, numbers map[s
 	return step
 }
 
-// rendered gives a course with its instructions as a screen shows them.
-func rendered(r *api.Reading, course Course) Course {
+// withRenderedInstructions returns the schedule with each step's instructions rendered as HTML.
+func withRenderedInstructions(r *api.Reading, course Course) Course {
 	for i := range course.Steps {
 		if step := &course.Steps[i]; step.Text != "" {
 			step.HTML = r.Markdown.HTML(step.Text)

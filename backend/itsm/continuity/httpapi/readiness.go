@@ -18,15 +18,15 @@ import (
 	continuityservice "holdfast/backend/itsm/continuity/service"
 )
 
-// Readiness is how well the organisation is prepared.
+// Readiness reports how well the organisation is prepared for an outage.
 type Readiness struct {
 	Plans          []PlanReadiness `json:"plans" doc:"those that apply here first"`
-	Unproven       []Unproven      `json:"unproven" doc:"services with an objective that no event ever brought back, the most urgent first"`
+	Unproven       []Unproven      `json:"unproven" doc:"services with an RTO that no event has restored, most urgent first"`
 	Contradictions []Contradiction `json:"contradictions"`
 	StaleContacts  int             `json:"staleContacts" doc:"how many people have to confirm their number"`
 }
 
-// PlanReadiness is how it stands with one plan; times are minutes.
+// PlanReadiness is the status of one plan. Times are in minutes.
 type PlanReadiness struct {
 	Plan      api.LinkedView `json:"plan"`
 	Site      *api.Ref       `json:"site,omitempty"`
@@ -35,11 +35,11 @@ type PlanReadiness struct {
 	Recovery  int            `json:"recovery"`
 	RTO       int            `json:"rto"`
 	Findings  int            `json:"findings"`
-	Exercised time.Time      `json:"exercised,omitzero" doc:"when it was last carried out to its end"`
+	Exercised time.Time      `json:"exercised,omitzero" doc:"when it was last completed"`
 	Due       time.Time      `json:"due,omitzero" doc:"the next exercise"`
 }
 
-// Unproven is a service of which nobody knows whether it can be brought back.
+// UntestedService is a service with an RTO whose recovery has never been tested.
 type Unproven struct {
 	Service api.Ref `json:"service"`
 	RTO     int     `json:"rto"`
@@ -61,7 +61,7 @@ func ServicesInUse(r *api.Reading) []*record.State {
 }
 
 func ComputeReadiness(_ context.Context, r *api.Reading, _ *api.None) (Readiness, error) {
-	view := Readiness{Plans: []PlanReadiness{}, Unproven: []Unproven{}, Contradictions: []Contradiction{}, StaleContacts: staleContacts(r)}
+	view := Readiness{Plans: []PlanReadiness{}, Unproven: []Unproven{}, Contradictions: []Contradiction{}, StaleContacts: countStaleContacts(r)}
 	planned, proven := map[record.ID]bool{}, map[record.ID]bool{}
 	var elsewhere []PlanReadiness
 	for _, state := range plansInUse(r) {
@@ -92,14 +92,14 @@ func ComputeReadiness(_ context.Context, r *api.Reading, _ *api.None) (Readiness
 	}
 	slices.SortStableFunc(view.Unproven, func(a, b Unproven) int { return cmp.Compare(a.RTO, b.RTO) })
 	for _, analysis := range r.Shelf.All(bia.Kind, nil) {
-		view.Contradictions = append(view.Contradictions, contradictions(r, analysis, bia.Needs(analysis, r.Tables.Relations))...)
+		view.Contradictions = append(view.Contradictions, objectiveConflicts(r, analysis, bia.Needs(analysis, r.Tables.Relations))...)
 	}
 	return view, nil
 }
 
-func staleContacts(r *api.Reading) int {
+func countStaleContacts(r *api.Reading) int {
 	stale := map[string]bool{}
-	for _, contact := range contacts(r) {
+	for _, contact := range callTreeContacts(r) {
 		for _, reach := range []*Reach{contact.Holder, contact.Deputy} {
 			if reach != nil && reach.Stale {
 				stale[reach.Person.ID] = true

@@ -18,19 +18,19 @@ import (
 	"holdfast/backend/itsm/continuity/plan"
 )
 
-// StatusBoard is what works and what does not, as far as this device knows.
+// StatusBoard is the status of all services, as far as this device knows.
 type StatusBoard struct {
 	At       time.Time       `json:"at"`
 	Zone     string          `json:"zone" doc:"the time zone of the times in the text"`
 	Days     int             `json:"days" doc:"how far availability and the past go back"`
-	Services []ServiceStatus `json:"services" doc:"live ones and all that an outage concerns; what does not work first"`
+	Services []ServiceStatus `json:"services" doc:"live services and all those affected by an outage, failing ones first"`
 	Current  []OutageView    `json:"current"`
 	Coming   []OutageView    `json:"coming"`
 	Past     []OutageView    `json:"past" doc:"the newest first"`
-	Text     string          `json:"text" doc:"to read out or to paste"`
+	Text     string          `json:"text" doc:"a plain-text summary to read out or paste"`
 }
 
-// ServiceStatus is how one service does; times are minutes.
+// ServiceStatus is the status and availability of one service. Times are in minutes.
 type ServiceStatus struct {
 	Service      api.Ref  `json:"service"`
 	Extent       string   `json:"extent" enum:"works,impaired,maintenance,down"`
@@ -45,7 +45,7 @@ type ServiceStatus struct {
 type OutageView struct {
 	Outage     api.Ref   `json:"outage"`
 	Extent     string    `json:"extent" enum:"impaired,maintenance,down"`
-	Services   []api.Ref `json:"services" doc:"with all that need them"`
+	Services   []api.Ref `json:"services" doc:"the affected services, including their dependants"`
 	Message    string    `json:"message" doc:"in Markdown"`
 	HTML       string    `json:"html" doc:"the same, sanitised"`
 	Start      time.Time `json:"start"`
@@ -54,7 +54,7 @@ type OutageView struct {
 	NextUpdate time.Time `json:"nextUpdate,omitzero"`
 }
 
-const works = "works"
+const extentOperational = "works"
 
 type statusInput struct {
 	api.Reader
@@ -62,42 +62,42 @@ type statusInput struct {
 }
 
 func (s routes) registerServiceStatus(router huma.API) {
-	api.Handle(router, http.MethodGet, "/continuity/status", "service-status", "What works, what does not, and availability", api.WithReading(s.Server, serviceStatus))
-	api.HandleDownload(router, "/continuity/status/page", "status-page", "The status as one file for any web server", api.MediaHTML, api.WithDocument(s.Server, statusPage))
-	api.HandleDownload(router, "/continuity/status/paper", "status-paper", "The status in large type, for the door", api.MediaPDF, api.WithDocument(s.Server, statusPaper))
+	api.Handle(router, http.MethodGet, "/continuity/status", "service-status", "What works, what does not, and availability", api.WithReading(s.Server, getServiceStatus))
+	api.HandleDownload(router, "/continuity/status/page", "status-page", "The status as one file for any web server", api.MediaHTML, api.WithDocument(s.Server, downloadStatusHTML))
+	api.HandleDownload(router, "/continuity/status/paper", "status-paper", "The status in large type, for the door", api.MediaPDF, api.WithDocument(s.Server, downloadStatusPDF))
 }
 
-func serviceStatus(_ context.Context, r *api.Reading, in *statusInput) (StatusBoard, error) {
+func getServiceStatus(_ context.Context, r *api.Reading, in *statusInput) (StatusBoard, error) {
 	reader, err := in.Localizer(r.Services)
 	if err != nil {
 		return StatusBoard{}, err
 	}
-	board := statusBoard(r, in.Days)
-	board.Text, board.Zone = board.toReadOut(reader), reader.Location.String()
+	board := buildStatusBoard(r, in.Days)
+	board.Text, board.Zone = board.plainText(reader), reader.Location.String()
 	return *board, nil
 }
 
-func statusBoard(r *api.Reading, days int) *StatusBoard {
+func buildStatusBoard(r *api.Reading, days int) *StatusBoard {
 	board := &StatusBoard{At: r.AsOf, Days: days, Current: []OutageView{}, Coming: []OutageView{}, Past: []OutageView{}}
 	from := r.AsOf.AddDate(0, 0, -days)
 	board.Services = serviceStatuses(r, from, FillOutages(r, board, from))
 	return board
 }
 
-// FillOutages lists those on a board that were not over at an instant, and gives them by the services that they hit.
+// FillOutages adds to board the outages that had not ended by from, and returns them by affected service.
 func FillOutages(r *api.Reading, board *StatusBoard, from time.Time) map[record.ID][]outage.Outage {
-	hitWith, outages := impact.MemoizeByID(func(service record.ID) []record.ID { return servicesHitWith(r, service) }), map[record.ID][]outage.Outage{}
+	dependants, outages := impact.MemoizeByID(func(service record.ID) []record.ID { return dependentServices(r, service) }), map[record.ID][]outage.Outage{}
 	for _, one := range slices.Concat(reportedOutages(r, from), eventOutages(r, from), alertedOutages(r, from)) {
-		var hit []record.ID
+		var affected []record.ID
 		for _, named := range one.services {
-			for _, service := range hitWith(named) {
-				if !slices.Contains(hit, service) {
-					hit = append(hit, service)
+			for _, service := range dependants(named) {
+				if !slices.Contains(affected, service) {
+					affected = append(affected, service)
 					outages[service] = append(outages[service], one.Outage)
 				}
 			}
 		}
-		one.view.Extent, one.view.Services, one.view.Start, one.view.End = one.Extent, r.Refs(hit), one.From, one.To
+		one.view.Extent, one.view.Services, one.view.Start, one.view.End = one.Extent, r.Refs(affected), one.From, one.To
 		if one.view.Message != "" {
 			one.view.HTML = r.Markdown.HTML(one.view.Message)
 		}
@@ -123,14 +123,14 @@ func (b *StatusBoard) add(one outage.Outage, view OutageView) {
 	}
 }
 
-// servicesHitWith gives a service and all that do not work without it.
-func servicesHitWith(r *api.Reading, service record.ID) (hit []record.ID) {
+// dependentServices returns a service and all live services that fail without it.
+func dependentServices(r *api.Reading, service record.ID) (affected []record.ID) {
 	for _, id := range impact.Reach([]record.ID{service}, impact.Breaks, r.Tables.Relations) {
 		if row, _ := r.Tables.Row(id); row.Kind == catalog.Service && (id == service || IsLive(r, id)) {
-			hit = append(hit, id)
+			affected = append(affected, id)
 		}
 	}
-	return hit
+	return affected
 }
 
 func IsLive(r *api.Reading, service record.ID) bool {
@@ -143,7 +143,7 @@ func serviceStatuses(r *api.Reading, from time.Time, outages map[record.ID][]out
 	slices.SortStableFunc(services, func(a, b *record.State) int {
 		return cmp.Compare(a.Shown(trait.FieldTitle).AsText(), b.Shown(trait.FieldTitle).AsText())
 	})
-	troubled, well := []ServiceStatus{}, []ServiceStatus{}
+	degraded, healthy := []ServiceStatus{}, []ServiceStatus{}
 	for _, service := range services {
 		own := outages[service.ID]
 		if len(own) == 0 && !IsLive(r, service.ID) {
@@ -152,17 +152,17 @@ func serviceStatuses(r *api.Reading, from time.Time, outages map[record.ID][]out
 		a := outage.AvailabilityIn(r.Config.Words().Calendar(service.Shown(catalog.FieldHours).AsText()), from, r.AsOf, own)
 		mttr, mtbf := a.Means()
 		status := ServiceStatus{
-			Service: *r.Ref(service.ID), Extent: cmp.Or(outage.ExtentAt(own, r.AsOf), works),
+			Service: *r.Ref(service.ID), Extent: cmp.Or(outage.ExtentAt(own, r.AsOf), extentOperational),
 			Down: plan.Minutes(a.Down), Failures: a.Failures, MTTR: plan.Minutes(mttr), MTBF: plan.Minutes(mtbf),
 		}
 		if share, agreed := a.Thousandths(); agreed {
 			status.Availability = new(float64(share) / 1000)
 		}
-		if status.Extent == works {
-			well = append(well, status)
+		if status.Extent == extentOperational {
+			healthy = append(healthy, status)
 		} else {
-			troubled = append(troubled, status)
+			degraded = append(degraded, status)
 		}
 	}
-	return append(troubled, well...)
+	return append(degraded, healthy...)
 }

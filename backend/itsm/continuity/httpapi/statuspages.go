@@ -16,27 +16,27 @@ import (
 	"holdfast/backend/itsm/continuity/outage"
 )
 
-// statusDays is how far the portal's status page looks back.
+// statusDays is how many days the portal's status page looks back.
 const statusDays = 30
 
-// StatusHTML gives the status page as a part of another one, and the titles of the outages that last.
+// StatusHTML returns the status page as an HTML fragment, and the titles of the ongoing outages.
 func StatusHTML(v *api.Services, german bool, zone *time.Location) (html string, current []string, err error) {
 	r, page := v.NewReading(), htmldoc.New(pdf.Letter{German: german})
-	board := statusBoard(r, statusDays)
-	board.layOut(page, api.Localizer{German: german, Location: zone}, true)
+	board := buildStatusBoard(r, statusDays)
+	board.render(page, api.Localizer{German: german, Location: zone}, true)
 	for _, one := range board.Current {
 		current = append(current, one.Outage.Title)
 	}
 	return page.Body(), current, r.Shelf.Err()
 }
 
-// extents have a sign beside their word: a door has no colours.
-var extents = map[string]struct{ sign, word string }{
-	works: {"✓", "Works"}, outage.Impaired: {"△", "Works in part"}, outage.Maintenance: {"◇", "Maintenance"}, outage.Down: {"✗", "Does not work"},
+// extentLabels pairs each label with a symbol, since the printed page has no colours.
+var extentLabels = map[string]struct{ sign, word string }{
+	extentOperational: {"✓", "Works"}, outage.Impaired: {"△", "Works in part"}, outage.Maintenance: {"◇", "Maintenance"}, outage.Down: {"✗", "Does not work"},
 }
 
-// facts gives what is known of an outage, in sentences.
-func (o *OutageView) facts(now time.Time, reader api.Localizer) string {
+// describe returns the extent and times of an outage as sentences.
+func (o *OutageView) describe(now time.Time, reader api.Localizer) string {
 	timed := func(words string, at time.Time) string {
 		if at.IsZero() {
 			return ""
@@ -50,13 +50,13 @@ func (o *OutageView) facts(now time.Time, reader api.Localizer) string {
 	if o.Expected.Before(now) {
 		until = reader.Translate("We do not know yet how long it takes.")
 	}
-	return api.JoinNonEmpty(" ", api.JoinNonEmpty(": ", reader.Translate(extents[o.Extent].word), api.JoinTitles(o.Services))+".", since, until, timed("Next update: %s.", o.NextUpdate))
+	return api.JoinNonEmpty(" ", api.JoinNonEmpty(": ", reader.Translate(extentLabels[o.Extent].word), api.JoinTitles(o.Services))+".", since, until, timed("Next update: %s.", o.NextUpdate))
 }
 
-func (b *StatusBoard) toReadOut(reader api.Localizer) string {
+func (b *StatusBoard) plainText(reader api.Localizer) string {
 	paragraphs := []string{reader.Translate("IT status") + ", " + reader.DateTimeWithZone(b.At)}
 	for _, one := range slices.Concat(b.Current, b.Coming) {
-		paragraphs = append(paragraphs, api.JoinNonEmpty("\n", one.Outage.Title, one.facts(b.At, reader), strings.NewReplacer("**", "", "`", "").Replace(one.Message)))
+		paragraphs = append(paragraphs, api.JoinNonEmpty("\n", one.Outage.Title, one.describe(b.At, reader), strings.NewReplacer("**", "", "`", "").Replace(one.Message)))
 	}
 	if len(b.Current) == 0 {
 		paragraphs = slices.Insert(paragraphs, 1, reader.Translate("No outage is known."))
@@ -64,15 +64,15 @@ func (b *StatusBoard) toReadOut(reader api.Localizer) string {
 	return strings.Join(paragraphs, "\n\n")
 }
 
-// layOut writes how it stands now; with history also how it went.
-func (b *StatusBoard) layOut(d api.Document, reader api.Localizer, history bool) {
+// render writes the current status. If history is true, it adds availability and past outages.
+func (b *StatusBoard) render(d api.Document, reader api.Localizer, history bool) {
 	d.Title(reader.Labelled("As of", reader.DateTimeWithZone(b.At)), reader.Translate("IT status"))
 	if len(b.Current) == 0 {
-		d.Heading(extents[works].sign + " " + reader.Translate("No outage is known."))
+		d.Heading(extentLabels[extentOperational].sign + " " + reader.Translate("No outage is known."))
 	}
 	for _, one := range slices.Concat(b.Current, b.Coming) {
-		d.Heading(extents[one.Extent].sign + " " + one.Outage.Title)
-		d.Text(one.facts(b.At, reader))
+		d.Heading(extentLabels[one.Extent].sign + " " + one.Outage.Title)
+		d.Text(one.describe(b.At, reader))
 		d.Markdown(one.Message, true)
 	}
 	services := reader.NewTable("Service", "Status")
@@ -80,7 +80,7 @@ func (b *StatusBoard) layOut(d api.Document, reader api.Localizer, history bool)
 		services.Headings = append(services.Headings, fmt.Sprintf(reader.Translate("Available in %d days"), b.Days))
 	}
 	for _, one := range b.Services {
-		row := []string{one.Service.Title, extents[one.Extent].sign + " " + reader.Translate(extents[one.Extent].word), reader.Percent(one.Availability)}
+		row := []string{one.Service.Title, extentLabels[one.Extent].sign + " " + reader.Translate(extentLabels[one.Extent].word), reader.Percent(one.Availability)}
 		services.Rows = append(services.Rows, row[:len(services.Headings)])
 	}
 	if len(b.Services) > 0 {
@@ -98,23 +98,23 @@ func (b *StatusBoard) layOut(d api.Document, reader api.Localizer, history bool)
 	d.Table(past)
 }
 
-func statusPage(_ context.Context, r *api.Reading, in *statusInput, reader api.Localizer) (*huma.StreamResponse, error) {
+func downloadStatusHTML(_ context.Context, r *api.Reading, in *statusInput, reader api.Localizer) (*huma.StreamResponse, error) {
 	letter, err := r.Letterhead(reader.Translate("IT status"), "", reader)
 	if err != nil {
 		return nil, err
 	}
 	page := htmldoc.New(letter)
-	statusBoard(r, in.Days).layOut(page, reader, true)
+	buildStatusBoard(r, in.Days).render(page, reader, true)
 	return api.Download(api.MediaHTML, "status.html", func(_ context.Context, w io.Writer) error { return page.Write(w) }), nil
 }
 
-func statusPaper(_ context.Context, r *api.Reading, _ *api.Reader, reader api.Localizer) (*huma.StreamResponse, error) {
+func downloadStatusPDF(_ context.Context, r *api.Reading, _ *api.Reader, reader api.Localizer) (*huma.StreamResponse, error) {
 	letter, err := r.Letterhead(reader.Translate("IT status"), "", reader)
 	if err != nil {
 		return nil, err
 	}
 	letter.Large = true
 	p := pdf.New(letter)
-	statusBoard(r, 1).layOut(p, reader, false)
+	buildStatusBoard(r, 1).render(p, reader, false)
 	return api.DownloadPDF(letter.Title, p)
 }

@@ -23,28 +23,28 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// TermsView is how a contract runs, by days such as 2026-12-31.
+// TermsView holds a contract's term and notice dates, formatted as 2026-12-31.
 type TermsView struct {
-	End         string           `json:"end" doc:"the last day of the term; empty where none is agreed"`
+	End         string           `json:"end" doc:"the last day of the term; empty if it is open-ended"`
 	NoticeUntil string           `json:"noticeUntil" doc:"the last day on which notice can be given"`
-	SendBy      string           `json:"sendBy" doc:"the last working day before it"`
-	DaysLeft    int              `json:"daysLeft" doc:"until the last day for notice; below zero: it is too late"`
-	GoesOnUntil string           `json:"goesOnUntil,omitempty" doc:"until when it goes on if nobody gives notice; left out where it ends"`
+	SendBy      string           `json:"sendBy" doc:"the last working day before the notice deadline"`
+	DaysLeft    int              `json:"daysLeft" doc:"days until the notice deadline; negative if it has passed"`
+	RenewsUntil string           `json:"goesOnUntil,omitempty" doc:"the end of the next term if no notice is given; absent if it does not renew automatically"`
 	NoticeGiven string           `json:"noticeGiven,omitempty"`
-	Yearly      int64            `json:"yearly" doc:"what it costs in a year, in the smallest unit of the currency"`
+	Yearly      int64            `json:"yearly" doc:"the annual cost in minor currency units"`
 	Currency    string           `json:"currency"`
-	Chain       []api.LinkedView `json:"chain" doc:"the contracts that renewed each other, the first one first, this one among them"`
+	Chain       []api.LinkedView `json:"chain" doc:"the chain of renewals, oldest first, including this contract"`
 	MayRenew    bool             `json:"mayRenew" doc:"no other contract renews it yet"`
 }
 
-// ReminderView is a contract on which its owner has to decide.
+// ReminderView is a contract whose notice deadline is near.
 type ReminderView struct {
 	Contract api.Ref `json:"contract"`
 	TermsView
-	Step int `json:"step" doc:"how many days before the last day for notice it reminds: 90, 30 or 7"`
+	Step int `json:"step" doc:"the number of days before the notice deadline: 90, 30 or 7"`
 }
 
-// ReminderList are those of whoever works here, the most urgent first.
+// ReminderList lists the user's reminders, most urgent first.
 type ReminderList struct {
 	Reminders []ReminderView `json:"reminders"`
 }
@@ -55,22 +55,22 @@ type termsInput struct {
 }
 
 func (s routes) registerContracts(router huma.API) {
-	api.Handle(router, http.MethodGet, "/contracts/reminders", "list-contract-reminders", "Contracts of yours whose last day for notice is near", s.reminders)
+	api.Handle(router, http.MethodGet, "/contracts/reminders", "list-contract-reminders", "Contracts of yours whose last day for notice is near", s.listReminders)
 	api.Handle(
 		router,
 		http.MethodGet,
 		"/contracts/{id}/terms",
 		"get-terms",
 		"Until when a contract runs, by when notice has to be given, and what renewed it",
-		s.terms,
+		s.getTerms,
 	)
 	api.Handle(router, http.MethodPost, "/contracts/{id}/renew", "renew-contract",
-		"Make the contract that takes the place of one; where there is one already, that is given", s.renew)
-	api.Handle(router, http.MethodPost, "/contracts/{id}/noted", "note-reminder", "Have a reminder of a contract rest until its next step", s.noted)
+		"Make the contract that takes the place of one; where there is one already, that is given", s.renewContract)
+	api.Handle(router, http.MethodPost, "/contracts/{id}/noted", "note-reminder", "Have a reminder of a contract rest until its next step", s.snoozeReminder)
 }
 
-// contract finds a contract by the id in a path.
-func (s routes) contract(ctx context.Context, op, id string) (*api.Services, *record.State, error) {
+// loadContract loads a record and fails with fault.Invalid unless it is a contract.
+func (s routes) loadContract(ctx context.Context, op, id string) (*api.Services, *record.State, error) {
 	v, state, err := s.LoadRecord(ctx, op, id)
 	if err == nil && state.Kind != contract.Contract {
 		err = fault.New(fault.Invalid, op, "This is no contract.")
@@ -78,8 +78,8 @@ func (s routes) contract(ctx context.Context, op, id string) (*api.Services, *re
 	return v, state, err
 }
 
-func (s routes) terms(ctx context.Context, in *termsInput) (*api.Body[TermsView], error) {
-	v, state, err := s.contract(ctx, "api.terms", in.ID)
+func (s routes) getTerms(ctx context.Context, in *termsInput) (*api.Body[TermsView], error) {
+	v, state, err := s.loadContract(ctx, "api.terms", in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -87,16 +87,16 @@ func (s routes) terms(ctx context.Context, in *termsInput) (*api.Body[TermsView]
 	if err != nil {
 		return nil, err
 	}
-	view := termsOf(v, state, today, zone)
-	view.Chain, view.MayRenew, err = renewals(v, state)
+	view := termsView(v, state, today, zone)
+	view.Chain, view.MayRenew, err = renewalChain(v, state)
 	return api.Respond(view, err)
 }
 
-func termsOf(v *api.Services, state *record.State, today sla.Date, zone *time.Location) TermsView {
+func termsView(v *api.Services, state *record.State, today sla.Date, zone *time.Location) TermsView {
 	books := financeconfig.BooksOf(v.Config.Words().Configuration())
 	terms := contract.TermsOf(state.Shown, zone)
 	if v.InPhase(state, workflow.Open) && len(state.Shown(contract.FieldNoticeGiven)) == 0 {
-		terms = terms.On(today) // the leader writes it down within a minute
+		terms = terms.On(today) // the leader stores the renewed term within a minute
 	}
 	notice := terms.NoticeUntil()
 	view := TermsView{
@@ -107,19 +107,19 @@ func termsOf(v *api.Services, state *record.State, today sla.Date, zone *time.Lo
 		view.SendBy, view.DaysLeft = api.FormatDate(contract.SendBy(notice, books.WorkDays)), today.DaysUntil(notice)
 	}
 	if terms.GoesOn() && view.NoticeGiven == "" {
-		view.GoesOnUntil = api.FormatDate(terms.Renewed().End)
+		view.RenewsUntil = api.FormatDate(terms.Renewed().End)
 	}
 	return view
 }
 
-// renewals gives the contracts that renewed each other, and whether nothing renews this one yet.
-func renewals(v *api.Services, state *record.State) (chain []api.LinkedView, last bool, err error) {
+// renewalChain returns all contracts in a chain of renewals, oldest first, and whether this one is the last.
+func renewalChain(v *api.Services, state *record.State) (chain []api.LinkedView, last bool, err error) {
 	seen := map[record.ID]bool{}
 	follow := func(as string) ([]api.LinkedView, error) {
 		var found []api.LinkedView
 		for at := state; at != nil; {
 			seen[at.ID] = true
-			next, err := renewalOf(v, at, as)
+			next, err := linkedContract(v, at, as)
 			if err != nil {
 				return nil, err
 			}
@@ -140,8 +140,8 @@ func renewals(v *api.Services, state *record.State) (chain []api.LinkedView, las
 	return slices.Concat(before, []api.LinkedView{v.LinkedView(state.ID)}, after), len(after) == 0, err
 }
 
-// renewalOf gives the contract that is linked so with one, as long as it was not called off; nil: there is none.
-func renewalOf(v *api.Services, state *record.State, as string) (*record.State, error) {
+// linkedContract returns the contract with the given link to state, or nil. It skips archived contracts and terminated renewals.
+func linkedContract(v *api.Services, state *record.State, as string) (*record.State, error) {
 	links, err := v.Desk.Links(state)
 	if err != nil {
 		return nil, err
@@ -154,22 +154,22 @@ func renewalOf(v *api.Services, state *record.State, as string) (*record.State, 
 		if err != nil {
 			return nil, err
 		}
-		calledOff := other != nil && as == link.RenewedBy && other.Shown(trait.FieldStatus).AsText() == contract.Terminated
-		if other != nil && other.Kind == contract.Contract && !other.Archived && !calledOff {
+		terminated := other != nil && as == link.RenewedBy && other.Shown(trait.FieldStatus).AsText() == contract.Terminated
+		if other != nil && other.Kind == contract.Contract && !other.Archived && !terminated {
 			return other, nil
 		}
 	}
 	return nil, nil
 }
 
-// copied are the fields that a renewal begins with.
-var copied = []string{
+// renewalFields are copied to the renewal of a contract.
+var renewalFields = []string{
 	trait.FieldTitle, trait.FieldDescription, trait.FieldOwner, contract.FieldSupplier, contract.FieldCategory, contract.FieldNotice, contract.FieldNoticeUnit,
 	contract.FieldRenewal, contract.FieldRenewalMonths, contract.FieldPrice, contract.FieldPeriod,
 }
 
-func (s routes) renew(ctx context.Context, in *termsInput) (*api.Body[api.RecordView], error) {
-	v, state, err := s.contract(ctx, "api.renew", in.ID)
+func (s routes) renewContract(ctx context.Context, in *termsInput) (*api.Body[api.RecordView], error) {
+	v, state, err := s.loadContract(ctx, "api.renew", in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -177,14 +177,14 @@ func (s routes) renew(ctx context.Context, in *termsInput) (*api.Body[api.Record
 	if err != nil {
 		return nil, err
 	}
-	if next, err := renewalOf(v, state, link.RenewedBy); err != nil || next != nil {
+	if next, err := linkedContract(v, state, link.RenewedBy); err != nil || next != nil {
 		if err != nil {
 			return nil, err
 		}
 		return api.Respond(v.RecordView(next), nil)
 	}
 	creation := desk.Creation{Kind: contract.Contract, Site: state.Space.Site(), Fields: map[string]record.Value{}, Elements: map[string][]record.Value{}}
-	for _, field := range copied {
+	for _, field := range renewalFields {
 		if value := state.Shown(field); len(value) > 0 {
 			creation.Fields[field] = value
 		}
@@ -207,14 +207,14 @@ func (s routes) renew(ctx context.Context, in *termsInput) (*api.Body[api.Record
 	for _, tag := range state.Fields[trait.FieldTags].Elements {
 		creation.Elements[trait.FieldTags] = append(creation.Elements[trait.FieldTags], tag.Value)
 	}
-	made, err := v.Desk.Create(ctx, v.Actor, creation)
+	created, err := v.Desk.Create(ctx, v.Actor, creation)
 	if err != nil {
 		return nil, err
 	}
-	return api.Respond(v.RecordView(made), nil)
+	return api.Respond(v.RecordView(created), nil)
 }
 
-func (s routes) reminders(_ context.Context, in *api.Zoned) (*api.Body[ReminderList], error) {
+func (s routes) listReminders(_ context.Context, in *api.Zoned) (*api.Body[ReminderList], error) {
 	v, err := s.Services("api.reminders")
 	if err != nil {
 		return nil, err
@@ -233,7 +233,7 @@ func (s routes) reminders(_ context.Context, in *api.Zoned) (*api.Body[ReminderL
 		if state == nil {
 			continue
 		}
-		view, due, err := reminder(v, state, today, zone)
+		view, due, err := dueReminder(v, state, today, zone)
 		if err != nil {
 			return nil, err
 		}
@@ -247,31 +247,32 @@ func (s routes) reminders(_ context.Context, in *api.Zoned) (*api.Body[ReminderL
 	return api.Respond(list, nil)
 }
 
-// reminder gives how it stands with a contract that runs, or will, and on which nobody has decided yet; false: there is nothing to be reminded of.
-func reminder(v *api.Services, state *record.State, today sla.Date, zone *time.Location) (ReminderView, bool, error) {
+// dueReminder returns the reminder for a contract and whether it is due. Only active or approved contracts without notice or renewal
+// get one.
+func dueReminder(v *api.Services, state *record.State, today sla.Date, zone *time.Location) (ReminderView, bool, error) {
 	status := state.Shown(trait.FieldStatus).AsText()
 	if state.Archived || status != contract.Active && status != contract.Approved || len(state.Shown(contract.FieldNoticeGiven)) > 0 {
 		return ReminderView{}, false, nil
 	}
-	view := ReminderView{Contract: *v.Ref(state.ID), TermsView: termsOf(v, state, today, zone)}
+	view := ReminderView{Contract: *v.Ref(state.ID), TermsView: termsView(v, state, today, zone)}
 	notice, err := sla.ParseDate(view.NoticeUntil)
 	if err != nil {
-		return view, false, nil // it has no end
+		return view, false, nil // the contract is open-ended
 	}
 	step, due := contract.StepOn(notice, today)
 	if !due {
 		return view, false, nil
 	}
 	view.Step = step
-	next, err := renewalOf(v, state, link.RenewedBy)
+	next, err := linkedContract(v, state, link.RenewedBy)
 	return view, next == nil, err
 }
 
-// key tells a step of one term from all others, as the contract keeps it.
+// key identifies one reminder step of one term, in the form that the contract stores.
 func (r *ReminderView) key() string { return fmt.Sprintf("%s %d", r.NoticeUntil, r.Step) }
 
-func (s routes) noted(ctx context.Context, in *termsInput) (*api.Body[api.RecordView], error) {
-	v, state, err := s.contract(ctx, "api.noted", in.ID)
+func (s routes) snoozeReminder(ctx context.Context, in *termsInput) (*api.Body[api.RecordView], error) {
+	v, state, err := s.loadContract(ctx, "api.noted", in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -279,7 +280,7 @@ func (s routes) noted(ctx context.Context, in *termsInput) (*api.Body[api.Record
 	if err != nil {
 		return nil, err
 	}
-	view, due, err := reminder(v, state, today, zone)
+	view, due, err := dueReminder(v, state, today, zone)
 	if err != nil || !due {
 		return api.Respond(v.RecordView(state), err)
 	}

@@ -23,27 +23,27 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// Ending is something that ends soon.
+// Expiry is a contract, licence, certificate, domain or warranty that expires soon.
 type Ending struct {
 	Record      api.LinkedView `json:"record"`
 	What        string         `json:"what" enum:"contract,licence,expiry,warranty"`
-	Class       string         `json:"class,omitempty" doc:"of an asset: what people call such"`
+	Class       string         `json:"class,omitempty" doc:"for an asset: the label of its class"`
 	On          string         `json:"on" doc:"its last day"`
-	NoticeUntil string         `json:"noticeUntil,omitempty" doc:"of a contract"`
-	GoesOn      bool           `json:"goesOn,omitempty" doc:"of a contract: without notice it goes on"`
-	DaysLeft    int            `json:"daysLeft" doc:"until something has to be decided; below zero: it is over"`
-	Cost        int64          `json:"cost" doc:"of a contract in a year; otherwise the price. In the smallest unit of the currency"`
+	NoticeUntil string         `json:"noticeUntil,omitempty" doc:"for a contract: the notice deadline"`
+	AutoRenews  bool           `json:"goesOn,omitempty" doc:"for a contract: it renews automatically without notice"`
+	DaysLeft    int            `json:"daysLeft" doc:"days until a decision is due; negative if that has passed"`
+	Cost        int64          `json:"cost" doc:"the annual cost of a contract, otherwise the price, in minor currency units"`
 	Owner       *api.Ref       `json:"owner"`
 }
 
-// EndingSum adds up what ends of one sort.
+// ExpiryTotal is the sum for one type of expiry.
 type EndingSum struct {
 	What  string `json:"what" enum:"contract,licence,expiry,warranty"`
 	Count int    `json:"count"`
 	Cost  int64  `json:"cost"`
 }
 
-// EndingList is what ends soon, the most urgent first.
+// ExpiryList lists upcoming expiries, most urgent first.
 type EndingList struct {
 	Days     int         `json:"days"`
 	Currency string      `json:"currency"`
@@ -51,20 +51,20 @@ type EndingList struct {
 	Endings  []Ending    `json:"endings"`
 }
 
-type endingInput struct {
+type expiriesInput struct {
 	api.Zoned
 	Days int `query:"days" doc:"how far ahead" default:"90" minimum:"1" maximum:"3660"`
 }
 
-type endingFile struct {
-	endingInput
+type expiriesExportInput struct {
+	expiriesInput
 	api.TableFile
 }
 
-// fieldExpires is what the classes of certificates and domains call their last day.
+// fieldExpires is the expiry date field of the certificate and domain classes.
 const fieldExpires = record.OwnPrefix + "expires_on"
 
-// overdueDays is how long ago something may have ended that is still shown: after that nobody misses it.
+// overdueDays is how long an expired item stays in the list.
 const overdueDays = 30
 
 func (s routes) registerExpiries(router huma.API) {
@@ -74,25 +74,25 @@ func (s routes) registerExpiries(router huma.API) {
 		"/endings",
 		"list-endings",
 		"Contracts, licences, certificates, domains and warranties that end soon, with what they cost",
-		s.endings,
+		s.listExpiries,
 	)
-	api.HandleDownload(router, "/endings/export", "export-endings", "The same as a table", "text/csv", s.exportEndings)
+	api.HandleDownload(router, "/endings/export", "export-endings", "The same as a table", "text/csv", s.exportExpiries)
 }
 
-func (s routes) endings(_ context.Context, in *endingInput) (*api.Body[EndingList], error) {
+func (s routes) listExpiries(_ context.Context, in *expiriesInput) (*api.Body[EndingList], error) {
 	v, err := s.Services("api.endings")
 	if err != nil {
 		return nil, err
 	}
-	return api.Respond(endingsIn(v, in))
+	return api.Respond(findExpiries(v, in))
 }
 
-func (s routes) exportEndings(_ context.Context, in *endingFile) (*huma.StreamResponse, error) {
+func (s routes) exportExpiries(_ context.Context, in *expiriesExportInput) (*huma.StreamResponse, error) {
 	v, err := s.Services("api.exportEndings")
 	if err != nil {
 		return nil, api.ProblemFrom(err)
 	}
-	list, err := endingsIn(v, &in.endingInput)
+	list, err := findExpiries(v, &in.expiriesInput)
 	if err != nil {
 		return nil, api.ProblemFrom(err)
 	}
@@ -100,13 +100,13 @@ func (s routes) exportEndings(_ context.Context, in *endingFile) (*huma.StreamRe
 	rows := make([][]tabular.Cell, len(list.Endings))
 	for i := range list.Endings {
 		one := &list.Endings[i]
-		on, _ := sla.ParseDate(one.On) // written by us, as the next one is
+		on, _ := sla.ParseDate(one.On) // FormatDate produced both dates, so they parse
 		notice, _ := sla.ParseDate(one.NoticeUntil)
 		owner := ""
 		if one.Owner != nil {
 			owner = one.Owner.Title
 		}
-		what := cmp.Or(one.Class, endingWords[one.What])
+		what := cmp.Or(one.Class, expiryLabels[one.What])
 		rows[i] = []tabular.Cell{
 			{
 				Text: cmp.Or(words[what], what),
@@ -116,9 +116,9 @@ func (s routes) exportEndings(_ context.Context, in *endingFile) (*huma.StreamRe
 	return in.Download("ends-soon", []string{"What", "Number", "Name", "Last day", "Notice until", "Owner", "Cost"}, rows), nil
 }
 
-var endingWords = map[string]string{"contract": "Contract", "licence": "Licence", "expiry": "Expiry", "warranty": "Warranty"}
+var expiryLabels = map[string]string{"contract": "Contract", "licence": "Licence", "expiry": "Expiry", "warranty": "Warranty"}
 
-func endingsIn(v *api.Services, in *endingInput) (EndingList, error) {
+func findExpiries(v *api.Services, in *expiriesInput) (EndingList, error) {
 	today, zone, err := v.Today(in.Zoned)
 	if err != nil {
 		return EndingList{}, err
@@ -130,7 +130,7 @@ func endingsIn(v *api.Services, in *endingInput) (EndingList, error) {
 	recent := query.Range{From: clock.At(today.Add(-overdueDays).WindowStart(zone)), To: until.To}
 	ahead := query.Range{From: clock.At(today.WindowStart(zone)), To: until.To}
 	seen := map[string]bool{} // a contract has two dates
-	for _, sought := range []struct {
+	for _, source := range []struct {
 		what, kind, date string
 		within           query.Range
 	}{
@@ -140,24 +140,24 @@ func endingsIn(v *api.Services, in *endingInput) (EndingList, error) {
 		{"expiry", asset.Asset, fieldExpires, recent},
 		{"warranty", asset.Asset, asset.FieldWarrantyUntil, ahead},
 	} {
-		table := v.Tables.For(sought.kind)
-		if !slices.Contains(table.Dates(), sought.date) {
-			continue // the organisation's classes call it otherwise
+		table := v.Tables.For(source.kind)
+		if !slices.Contains(table.Dates(), source.date) {
+			continue // the organisation's asset classes do not have this field
 		}
-		ids, err := api.AllIDs(table, query.Request{Order: sought.date, Ranges: map[string][]query.Range{sought.date: {sought.within}}})
+		ids, err := api.AllIDs(table, query.Request{Order: source.date, Ranges: map[string][]query.Range{source.date: {source.within}}})
 		if err != nil {
 			return list, err
 		}
 		for _, id := range ids {
-			if seen[sought.what+id.String()] {
+			if seen[source.what+id.String()] {
 				continue
 			}
-			seen[sought.what+id.String()] = true
+			seen[source.what+id.String()] = true
 			state, err := v.Store.View(id)
 			if err != nil {
 				return list, err
 			}
-			if ending := ending(v, state, sought.what, sought.date, today, zone); ending != nil && ending.DaysLeft <= in.Days {
+			if ending := expiryView(v, state, source.what, source.date, today, zone); ending != nil && ending.DaysLeft <= in.Days {
 				list.Endings = append(list.Endings, *ending)
 			}
 		}
@@ -178,8 +178,8 @@ func endingsIn(v *api.Services, in *endingInput) (EndingList, error) {
 	return list, nil
 }
 
-// ending tells of a record that ends; nil: it is over and done with, or nobody has to decide anything about it.
-func ending(v *api.Services, state *record.State, what, date string, today sla.Date, zone *time.Location) *Ending {
+// expiryView returns a record's expiry, or nil if the record is closed or needs no decision.
+func expiryView(v *api.Services, state *record.State, what, date string, today sla.Date, zone *time.Location) *Ending {
 	if state == nil || state.Archived || v.InPhase(state, workflow.Closed) {
 		return nil
 	}
@@ -194,10 +194,10 @@ func ending(v *api.Services, state *record.State, what, date string, today sla.D
 		if status != contract.Active && status != contract.Approved {
 			return nil
 		}
-		terms := termsOf(v, state, today, zone)
-		one.On, one.NoticeUntil, one.GoesOn, one.Cost = terms.End, terms.NoticeUntil, terms.GoesOnUntil != "", terms.Yearly
-		if terms.NoticeGiven != "" || terms.DaysLeft < 0 { // all that is left to happen is its end
-			end, _ := sla.ParseDate(terms.End) // written by us
+		terms := termsView(v, state, today, zone)
+		one.On, one.NoticeUntil, one.AutoRenews, one.Cost = terms.End, terms.NoticeUntil, terms.RenewsUntil != "", terms.Yearly
+		if terms.NoticeGiven != "" || terms.DaysLeft < 0 { // only the end of the term remains
+			end, _ := sla.ParseDate(terms.End) // FormatDate produced it, so it parses
 			one.DaysLeft = today.DaysUntil(end)
 		} else {
 			one.DaysLeft = terms.DaysLeft

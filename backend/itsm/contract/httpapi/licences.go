@@ -19,15 +19,15 @@ import (
 
 // LicenceUse is a device, a person or a server that needs seats.
 type LicenceUse struct {
-	Device  *api.Ref `json:"device"`
-	Person  *api.Ref `json:"person"`
-	Version string   `json:"version,omitempty"`
-	Edition string   `json:"edition,omitempty"`
-	Seats   int      `json:"seats"`
-	Lacking int      `json:"lacking" doc:"how many of these seats no licence covers"`
+	Device    *api.Ref `json:"device"`
+	Person    *api.Ref `json:"person"`
+	Version   string   `json:"version,omitempty"`
+	Edition   string   `json:"edition,omitempty"`
+	Seats     int      `json:"seats"`
+	Uncovered int      `json:"lacking" doc:"how many of these seats no licence covers"`
 }
 
-// LicencePart is one of the licences that are good for a program.
+// LicencePart is one of the licences that cover a program.
 type LicencePart struct {
 	Licence    api.Ref `json:"licence"`
 	Seats      int     `json:"seats"`
@@ -35,7 +35,7 @@ type LicencePart struct {
 	Counts     bool    `json:"counts" doc:"it is valid today"`
 }
 
-// LicencePosition is how all licences for a program stand against what is used.
+// LicencePosition compares the seats owned for a program with the seats used.
 type LicencePosition struct {
 	Program string        `json:"program"`
 	Metric  string        `json:"metric" enum:"device,person,core"`
@@ -45,16 +45,16 @@ type LicencePosition struct {
 	Spare   int           `json:"spare"`
 	Short   int           `json:"short" doc:"seats that are missing"`
 	Parts   []LicencePart `json:"parts"`
-	Uses    []LicenceUse  `json:"uses" doc:"those that lack seats first, at most 500"`
+	Uses    []LicenceUse  `json:"uses" doc:"uncovered uses first, at most 500"`
 }
 
-// LicencePositions are those of all programs, the shortest first.
+// LicencePositions lists the positions of all programs, largest shortfall first.
 type LicencePositions struct {
 	Positions []LicencePosition `json:"positions" doc:"without parts and uses"`
 }
 
-// licenceUsesMax bounds the uses of an answer; the figures are of all.
-const licenceUsesMax = 500
+// maxLicenceUses limits the uses in a response. The totals cover all uses.
+const maxLicenceUses = 500
 
 func (s routes) registerLicences(router huma.API) {
 	api.Handle(
@@ -63,13 +63,13 @@ func (s routes) registerLicences(router huma.API) {
 		"/licences/positions",
 		"list-licence-positions",
 		"For each licensed program how many seats are owned, used and missing",
-		s.licencePositions,
+		s.listLicencePositions,
 	)
 	api.Handle(router, http.MethodGet, "/licences/{id}/position", "get-licence-position",
-		"How the licences for a program stand against its installations and named users, with a list of who", s.licencePosition)
+		"How the licences for a program stand against its installations and named users, with a list of who", s.getLicencePosition)
 }
 
-func (s routes) licencePosition(ctx context.Context, in *termsInput) (*api.Body[LicencePosition], error) {
+func (s routes) getLicencePosition(ctx context.Context, in *termsInput) (*api.Body[LicencePosition], error) {
 	const op = "api.licencePosition"
 	v, state, err := s.LoadRecord(ctx, op, in.ID)
 	if err == nil && state.Kind != licence.Licence {
@@ -81,7 +81,7 @@ func (s routes) licencePosition(ctx context.Context, in *termsInput) (*api.Body[
 	return api.Respond(ComputeLicencePosition(v, state, in.Zoned))
 }
 
-func (s routes) licencePositions(_ context.Context, in *api.Zoned) (*api.Body[LicencePositions], error) {
+func (s routes) listLicencePositions(_ context.Context, in *api.Zoned) (*api.Body[LicencePositions], error) {
 	v, err := s.Services("api.licencePositions")
 	if err != nil {
 		return nil, err
@@ -118,11 +118,11 @@ func ComputeLicencePosition(v *api.Services, state *record.State, in api.Zoned) 
 	position := LicencePosition{
 		Program: state.Shown(licence.FieldProgram).AsText(), Metric: licence.MetricOf(state), Parts: []LicencePart{}, Uses: []LicenceUse{},
 	}
-	pool, err := pool(v, state)
+	pool, err := licencePool(v, state)
 	if err != nil {
 		return position, err
 	}
-	uses, err := usesOf(v, position.Program, position.Metric, pool)
+	uses, err := licenceUses(v, position.Program, position.Metric, pool)
 	if err != nil {
 		return position, err
 	}
@@ -139,15 +139,15 @@ func ComputeLicencePosition(v *api.Services, state *record.State, in api.Zoned) 
 	count := licence.Count(owned, needs, today)
 	position.Owned, position.Used, position.Covered, position.Spare, position.Short = count.Owned, count.Used, count.Covered, count.Spare, count.Short
 	for i := range uses {
-		uses[i].Lacking = count.Lacking[i]
+		uses[i].Uncovered = count.Lacking[i]
 	}
-	slices.SortStableFunc(uses, func(a, b LicenceUse) int { return cmp.Compare(min(b.Lacking, 1), min(a.Lacking, 1)) })
-	position.Uses = append(position.Uses, uses[:min(len(uses), licenceUsesMax)]...)
+	slices.SortStableFunc(uses, func(a, b LicenceUse) int { return cmp.Compare(min(b.Uncovered, 1), min(a.Uncovered, 1)) })
+	position.Uses = append(position.Uses, uses[:min(len(uses), maxLicenceUses)]...)
 	return position, nil
 }
 
-// pool gives all licences that are counted together with one, by what they are called.
-func pool(v *api.Services, state *record.State) ([]*record.State, error) {
+// licencePool returns all licences that are counted together with the given one, sorted by id.
+func licencePool(v *api.Services, state *record.State) ([]*record.State, error) {
 	var pool []*record.State
 	for _, id := range v.Tables.For(licence.Licence).Having(nil) {
 		other, err := v.Store.View(id)
@@ -162,8 +162,8 @@ func pool(v *api.Services, state *record.State) ([]*record.State, error) {
 	return pool, nil
 }
 
-// usesOf gives who or what uses a program: named users first, then devices by name.
-func usesOf(v *api.Services, program, metric string, pool []*record.State) ([]LicenceUse, error) {
+// licenceUses returns the uses of a program: named users first, then devices by name.
+func licenceUses(v *api.Services, program, metric string, pool []*record.State) ([]LicenceUse, error) {
 	installed, err := installations(v, program)
 	if err != nil {
 		return nil, err
@@ -175,7 +175,7 @@ func usesOf(v *api.Services, program, metric string, pool []*record.State) ([]Li
 			installed[i].Seats = rule.Seats(max(installed[i].processors, 1), installed[i].cores)
 		}
 	case licence.PerPerson:
-		return byPerson(v, installed, pool), nil
+		return usesByPerson(v, installed, pool), nil
 	}
 	uses := make([]LicenceUse, len(installed))
 	for i := range installed {
@@ -184,8 +184,8 @@ func usesOf(v *api.Services, program, metric string, pool []*record.State) ([]Li
 	return uses, nil
 }
 
-// byPerson counts each person once, however many devices they have it on. A device that nobody has counts as somebody.
-func byPerson(v *api.Services, installed []installation, pool []*record.State) []LicenceUse {
+// usesByPerson counts each person once, however many devices they have. A device without a user counts as one person.
+func usesByPerson(v *api.Services, installed []installation, pool []*record.State) []LicenceUse {
 	var uses []LicenceUse
 	at := map[string]int{}
 	for _, one := range pool {
@@ -209,7 +209,7 @@ func byPerson(v *api.Services, installed []installation, pool []*record.State) [
 			uses = append(uses, one.LicenceUse)
 			continue
 		}
-		if licence.Newer(one.Version, uses[i].Version) { // who has several versions needs a seat that is good for the newest
+		if licence.Newer(one.Version, uses[i].Version) { // a user of several versions needs a seat for the newest
 			uses[i].Version, uses[i].Edition = one.Version, one.Edition
 		}
 		if uses[i].Device == nil {
@@ -225,7 +225,7 @@ type installation struct {
 	processors, cores int
 }
 
-// Fields of the class of computers that cores are counted by.
+// Custom fields of asset classes that licence counting reads.
 const (
 	fieldProcessors = record.OwnPrefix + "processors"
 	fieldCores      = record.OwnPrefix + "cores"
@@ -235,8 +235,8 @@ const (
 // classSoftware is the class of assets that are programs themselves.
 const classSoftware = "software"
 
-// installations gives the devices that have a program, by name: those whose inventory names it, and those that an asset for the program is a part of. What is
-// retired uses nothing.
+// installations returns the devices that have a program, sorted by name: those whose inventory lists it, and the parents of software
+// assets for it. Retired assets do not count.
 func installations(v *api.Services, program string) ([]installation, error) {
 	table := v.Tables.For(asset.Asset)
 	var named []string

@@ -27,30 +27,30 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// ScoreView is how a supplier has done in the last 365 days.
+// SupplierScorecard is a supplier's performance in the last 365 days.
 type ScoreView struct {
 	Contacts    []ticketapi.Contact `json:"contacts"`
-	Targets     []api.AgreedTarget  `json:"targets" doc:"what was agreed with the team that stands for it"`
-	Tickets     int                 `json:"tickets" doc:"that the team had"`
+	Targets     []api.AgreedTarget  `json:"targets" doc:"the targets agreed with the team that represents the supplier"`
+	Tickets     int                 `json:"tickets" doc:"the number of tickets assigned to that team"`
 	OpenTickets int                 `json:"openTickets"`
-	Kept        int                 `json:"kept" doc:"how often it was done within the agreed time"`
+	Kept        int                 `json:"kept" doc:"how often the target was met"`
 	Broken      int                 `json:"broken"`
-	Minutes     *int                `json:"minutes" doc:"open time until it was done with a ticket, in half of the cases at most; null: it never was"`
-	Deliveries  int                 `json:"deliveries" doc:"assets of it that were ordered and came"`
-	OnTime      int                 `json:"onTime" doc:"those that came by the day on which they were expected"`
-	Late        int                 `json:"late" doc:"those that came after it, and those that should be here"`
-	Days        *int                `json:"days" doc:"from order to arrival, in half of the cases at most"`
-	Awaited     int                 `json:"awaited" doc:"assets that are ordered"`
-	Assets      int                 `json:"assets" doc:"that came from it and are still here"`
-	Contracts   []api.LinkedView    `json:"contracts" doc:"those that run or will, then the others"`
-	Yearly      int64               `json:"yearly" doc:"what the running contracts cost in a year"`
+	Minutes     *int                `json:"minutes" doc:"the median resolution time in business minutes; null without data"`
+	Deliveries  int                 `json:"deliveries" doc:"the number of ordered assets that arrived"`
+	OnTime      int                 `json:"onTime" doc:"deliveries that arrived by the expected date"`
+	Late        int                 `json:"late" doc:"deliveries that arrived late or are overdue"`
+	Days        *int                `json:"days" doc:"the median number of days from order to arrival"`
+	Awaited     int                 `json:"awaited" doc:"assets on order"`
+	Assets      int                 `json:"assets" doc:"assets from this supplier that are not retired"`
+	Contracts   []api.LinkedView    `json:"contracts" doc:"current and future contracts first"`
+	Yearly      int64               `json:"yearly" doc:"the annual cost of the active contracts"`
 	Currency    string              `json:"currency"`
 }
 
-// ScoredDays is how far back a scorecard looks, scoredMax how many tickets or deliveries it reads, the newest first.
+// ScoredDays is the period that a scorecard covers, and maxScored is how many of the newest tickets or deliveries it reads.
 const (
 	ScoredDays = 365
-	scoredMax  = 1000
+	maxScored  = 1000
 )
 
 func (s routes) registerSuppliers(router huma.API) {
@@ -60,11 +60,11 @@ func (s routes) registerSuppliers(router huma.API) {
 		"/suppliers/{id}/score",
 		"get-score",
 		"What was agreed with a supplier, and how it did: from its tickets and deliveries",
-		s.score,
+		s.getScorecard,
 	)
 }
 
-func (s routes) score(ctx context.Context, in *termsInput) (*api.Body[ScoreView], error) {
+func (s routes) getScorecard(ctx context.Context, in *termsInput) (*api.Body[ScoreView], error) {
 	const op = "api.score"
 	v, state, err := s.LoadRecord(ctx, op, in.ID)
 	if err == nil && state.Kind != supplier.Supplier {
@@ -103,7 +103,7 @@ func (s routes) score(ctx context.Context, in *termsInput) (*api.Body[ScoreView]
 	return api.Respond(view, scoreContracts(v, &view, state.ID))
 }
 
-// ScoreTickets looks at the tickets that the team of a supplier had.
+// ScoreTickets adds to view the results for the tickets of a supplier's team.
 func ScoreTickets(v *api.Services, view *ScoreView, team record.ID, since time.Time) error {
 	name := v.Ref(team).Title
 	itself := v.Desk.Shelf().One(team)
@@ -112,10 +112,10 @@ func ScoreTickets(v *api.Services, view *ScoreView, team record.ID, since time.T
 	}
 	table := v.Tables.For(ticket.Incident)
 	var minutes []int
-	for offset := 0; offset < scoredMax; offset += pageOfScore {
+	for offset := 0; offset < maxScored; offset += scorePageSize {
 		page, err := table.List(query.Request{
 			Filters: map[string][]string{trait.FieldTeam: {team.String()}}, Ranges: map[string][]query.Range{query.OrderCreated: {{From: clock.At(since)}}},
-			Order: query.OrderCreated, Descending: true, Offset: offset, Limit: pageOfScore,
+			Order: query.OrderCreated, Descending: true, Offset: offset, Limit: scorePageSize,
 		})
 		if err != nil {
 			return err
@@ -147,7 +147,7 @@ func ScoreTickets(v *api.Services, view *ScoreView, team record.ID, since time.T
 				}
 			}
 		}
-		if offset+pageOfScore >= page.Total {
+		if offset+scorePageSize >= page.Total {
 			break
 		}
 	}
@@ -155,9 +155,9 @@ func ScoreTickets(v *api.Services, view *ScoreView, team record.ID, since time.T
 	return nil
 }
 
-const pageOfScore = 200
+const scorePageSize = 200
 
-// median gives the value that half of all do not exceed; nil: there are none.
+// median returns the lower median, or nil for no values. It sorts values in place.
 func median(values []int) *int {
 	if len(values) == 0 {
 		return nil
@@ -166,17 +166,17 @@ func median(values []int) *int {
 	return &values[(len(values)-1)/2]
 }
 
-// ScoreDeliveries looks at the assets that name a supplier: what was ordered, and when it came.
+// ScoreDeliveries adds to view the delivery times of the assets that name a supplier.
 func ScoreDeliveries(ctx context.Context, v *api.Services, view *ScoreView, name string, since time.Time, today sla.Date, zone *time.Location) error {
 	table := v.Tables.For(asset.Asset)
-	called := slices.DeleteFunc(
+	spellings := slices.DeleteFunc(
 		table.Keys(asset.FieldSupplier),
 		func(key string) bool { return !strings.EqualFold(strings.TrimSpace(key), strings.TrimSpace(name)) },
 	)
-	if len(called) == 0 || name == "" {
+	if len(spellings) == 0 || name == "" {
 		return nil
 	}
-	ids, err := api.AllIDs(table, query.Request{Filters: map[string][]string{asset.FieldSupplier: called}, Order: query.OrderCreated, Descending: true})
+	ids, err := api.AllIDs(table, query.Request{Filters: map[string][]string{asset.FieldSupplier: spellings}, Order: query.OrderCreated, Descending: true})
 	if err != nil {
 		return err
 	}
@@ -201,10 +201,10 @@ func ScoreDeliveries(ctx context.Context, v *api.Services, view *ScoreView, name
 			}
 			continue
 		}
-		if n >= scoredMax {
+		if n >= maxScored {
 			continue
 		}
-		ordered, arrived, err := delivery(ctx, v, id)
+		ordered, arrived, err := deliveryTimes(ctx, v, id)
 		if err != nil {
 			return err
 		}
@@ -226,8 +226,9 @@ func ScoreDeliveries(ctx context.Context, v *api.Services, view *ScoreView, name
 	return nil
 }
 
-// delivery gives when an asset was ordered and when it came, by its history; zero: it was never ordered here.
-func delivery(ctx context.Context, v *api.Services, id record.ID) (ordered, arrived time.Time, err error) {
+// deliveryTimes returns when an asset was ordered and when it arrived, according to its history. Both are zero if it was never on
+// order.
+func deliveryTimes(ctx context.Context, v *api.Services, id record.ID) (ordered, arrived time.Time, err error) {
 	changes, err := v.Store.History(ctx, id)
 	if err != nil {
 		return ordered, arrived, err
@@ -247,7 +248,7 @@ func delivery(ctx context.Context, v *api.Services, id record.ID) (ordered, arri
 	return ordered, arrived, nil
 }
 
-// scoreContracts lists the contracts with a supplier.
+// scoreContracts adds a supplier's contracts and their annual cost to view.
 func scoreContracts(v *api.Services, view *ScoreView, id record.ID) error {
 	var over []api.LinkedView
 	for _, one := range v.Tables.For(contract.Contract).Having(map[string][]string{contract.FieldSupplier: {id.String()}}) {

@@ -14,14 +14,14 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// BudgetList holds budgets against what was spent.
+// BudgetList compares budgets with actual spending.
 type BudgetList struct {
 	Currency string       `json:"currency"`
 	Budgets  []BudgetLine `json:"budgets" doc:"the newest months first"`
-	Notes    []string     `json:"notes,omitempty" doc:"what is left out"`
+	Notes    []string     `json:"notes,omitempty" doc:"costs that are not included, and why"`
 }
 
-// BudgetLine is one of them.
+// BudgetLine is one budget with its spending and forecast.
 type BudgetLine struct {
 	Budget  api.Ref  `json:"budget"`
 	Service *api.Ref `json:"service,omitempty"`
@@ -33,7 +33,7 @@ type BudgetLine struct {
 
 type BudgetsInput struct {
 	api.Reader
-	On string `query:"on" default:"today" doc:"the day at whose end they are looked at"`
+	On string `query:"on" default:"today" doc:"report the state at the end of this day"`
 }
 
 func (s routes) registerBudgets(router huma.API) {
@@ -42,7 +42,7 @@ func (s routes) registerBudgets(router huma.API) {
 
 func ListBudgets(ctx context.Context, r *api.Reading, in *BudgetsInput, reader api.Localizer) (BudgetList, error) {
 	books := financeconfig.BooksOf(r.Config.Words().Configuration())
-	list, budgets := BudgetList{Currency: books.Currency, Budgets: []BudgetLine{}}, budgets(r, reader.Location)
+	list, budgets := BudgetList{Currency: books.Currency, Budgets: []BudgetLine{}}, loadBudgets(r, reader.Location)
 	on, err := api.ParsePeriodBound(in.On, r.AsOf, reader.Location)
 	if err != nil || len(budgets) == 0 {
 		return list, err

@@ -22,7 +22,7 @@ import (
 	"holdfast/backend/service/task"
 )
 
-func budgets(r *api.Reading, zone *time.Location) (all []finance.Budget) {
+func loadBudgets(r *api.Reading, zone *time.Location) (all []finance.Budget) {
 	for _, state := range r.Shelf.All(finance.KindBudget, nil) {
 		all = append(all, finance.BudgetOf(state, zone))
 	}
@@ -39,17 +39,17 @@ func CostModels(r *api.Reading, zone *time.Location) (all []finance.Budget) {
 	return all
 }
 
-// Ledger gives all cost of the days [from, to), and says what it had to leave out.
+// Ledger returns all costs of the days in [from, to), with notes on those that it could not price.
 func Ledger(r *api.Reading, from, to sla.Date, reader api.Localizer) (entries []finance.Entry, notes []string) {
 	zone := reader.Location
 	payments, unpriced := visitPayments(r, metrics.Period{From: from.Midnight(zone), To: to.Midnight(zone)})
 	for _, state := range r.AllWithArchived(contract.Contract) {
 		if slices.Contains(finance.SignedStates(), state.Text(trait.FieldStatus)) {
-			payments = append(payments, priced(r, state, finance.Contracts, finance.ContractPrice).Payments(to, zone)...)
+			payments = append(payments, priceHistory(r, state, finance.Contracts, finance.ContractPrice).Payments(to, zone)...)
 		}
 	}
 	for _, state := range r.AllWithArchived(licence.Licence) {
-		payments = append(payments, priced(r, state, finance.Licences, finance.LicencePrice).Payments(to, zone)...)
+		payments = append(payments, priceHistory(r, state, finance.Licences, finance.LicencePrice).Payments(to, zone)...)
 	}
 	for _, state := range r.Shelf.All(finance.KindExpense, nil) {
 		payments = append(payments, finance.Payment{
@@ -72,7 +72,7 @@ func Ledger(r *api.Reading, from, to sla.Date, reader api.Localizer) (entries []
 	return entries, notes
 }
 
-func priced(r *api.Reading, state *record.State, source string, price finance.Input) finance.Priced {
+func priceHistory(r *api.Reading, state *record.State, source string, price finance.Input) finance.Priced {
 	return finance.Priced{
 		Of: state, Source: source, Price: price,
 		Prices: financeservice.Timeline(r.Shelf, state, price, r.AsOf), Services: financeservice.Timeline(r.Shelf, state, finance.LinkedServices, r.AsOf),
@@ -98,7 +98,8 @@ func partPrice(r *api.Reading, name string, day sla.Date) int64 {
 	return 0
 }
 
-// visitPayments gives the work, travel included, and the parts from stock of the visits that ended in a period, and the minutes that have no rate.
+// visitPayments returns the cost of work, travel and stock parts for the visits that ended in a period, and the minutes without an
+// hourly rate.
 func visitPayments(r *api.Reading, p metrics.Period) (payments []finance.Payment, unpriced int64) {
 	budgets := CostModels(r, p.To.Location())
 	for _, state := range r.DatedWithin(visit.Visit, visit.FieldLeft, p) {

@@ -16,21 +16,21 @@ import (
 	governanceservice "holdfast/backend/itsm/governance/service"
 )
 
-// AccessReview is what a review asks about, first what it asks of you.
+// AccessReview lists the access grants in a review, starting with those that the user must review.
 type AccessReview struct {
 	Lines []ReviewLine `json:"lines"`
 }
 
-// ReviewLine is one access in it.
+// ReviewLine is one access grant in a review.
 type ReviewLine struct {
 	Record   api.LinkedView `json:"record"`
-	Reviewer string         `json:"reviewer" doc:"who has answered, or is asked; empty: nobody can be"`
+	Reviewer string         `json:"reviewer" doc:"who answered or is asked to; empty if nobody is eligible"`
 	May      bool           `json:"may" doc:"you may answer"`
 	Answer   string         `json:"answer,omitempty" enum:"keep,change,take_away"`
 	Note     string         `json:"note"`
 }
 
-// ReviewAnswer is given on one access. The last one counts.
+// ReviewAnswer is a decision on one access grant. The latest answer counts.
 type ReviewAnswer struct {
 	Access string `json:"access"`
 	Answer string `json:"answer" enum:"keep,change,take_away"`
@@ -43,11 +43,11 @@ type reviewAnswerInput struct {
 }
 
 func (s routes) registerAccessReviews(router huma.API) {
-	api.Handle(router, http.MethodGet, "/access-reviews/{id}", "access-review", "The accesses in a review", api.WithReading(s.Server, accessReview))
+	api.Handle(router, http.MethodGet, "/access-reviews/{id}", "access-review", "The accesses in a review", api.WithReading(s.Server, getAccessReview))
 	api.Handle(router, http.MethodPost, "/access-reviews/{id}/answers", "answer-review", "Keep, change or take away an access", api.WithReading(s.Server, answerReview))
 }
 
-func accessReview(ctx context.Context, r *api.Reading, in *api.ByID) (AccessReview, error) {
+func getAccessReview(ctx context.Context, r *api.Reading, in *api.ByID) (AccessReview, error) {
 	campaign, err := r.Find(ctx, governance.KindCampaign, in.ID)
 	if err != nil {
 		return AccessReview{}, err

@@ -21,24 +21,25 @@ import (
 	"holdfast/backend/service/task"
 )
 
-// binding gathers the sheets of a dossier. What fails on the way is told at the end.
-type binding struct {
+// dossierBuilder collects the sheets of a dossier. It keeps the first error in err, for the caller to report at the end.
+type dossierBuilder struct {
 	*api.Reading
 	reader api.Localizer
 	audit.Dossier
-	bytes int64 // of its files
+	bytes int64 // total size of the enclosed files
 	err   error
 }
 
-// dossierFileBytesMax bounds the files in one page, so that a browser still opens it. Further ones are named with their hash.
-const dossierFileBytesMax = 100 << 20
+// maxDossierFileBytes limits the total size of the enclosed files, so that a browser can still open the page. Further files are listed
+// by name and hash.
+const maxDossierFileBytes = 100 << 20
 
-func auditPack(ctx context.Context, r *api.Reading, in *api.LocalizedByID, reader api.Localizer) (*huma.StreamResponse, error) {
+func downloadAuditPack(ctx context.Context, r *api.Reading, in *api.LocalizedByID, reader api.Localizer) (*huma.StreamResponse, error) {
 	state, err := r.Find(ctx, governance.KindAudit, in.ID)
 	if err != nil {
 		return nil, err
 	}
-	b := &binding{Reading: r, reader: api.Localizer{Location: reader.Location}}
+	b := &dossierBuilder{Reading: r, reader: api.Localizer{Location: reader.Location}}
 	b.Title, b.Language = "Audit pack: "+state.Text(trait.FieldTitle), "en"
 	b.Notes = []string{
 		fmt.Sprintf("Made by %s on %s. Times are in %s.", r.Desk.NameOf(r.Actor.Person), b.reader.DateTime(r.AsOf), b.reader.Location),
@@ -46,55 +47,55 @@ func auditPack(ctx context.Context, r *api.Reading, in *api.LocalizedByID, reade
 		"Behind these pages it holds the whole agreed history of the device that made it, also of records that are not shown.",
 	}
 	b.Begin("Plan and scope")
-	b.sheet(ctx, state)
-	b.bindControls(ctx, state)
-	for _, sample := range samples(ctx, r, state, b.reader) {
+	b.addRecord(ctx, state)
+	b.addControls(ctx, state)
+	for _, sample := range drawSamples(ctx, r, state, b.reader) {
 		drawn := fmt.Sprintf("%d of %d: those with the lowest SHA-256 of “%s:NUMBER”.", len(sample.Records), sample.Population, state.Text(governance.FieldSeed))
 		b.Begin("Sample: "+sample.List, cmp.Or(sample.Mistake, drawn))
 		b.Add(audit.Sheet{Title: "Drawn from", Folded: true, Facts: []audit.Fact{{Label: "Numbers", Text: strings.Join(sample.numbers, " ")}}})
 		for _, one := range sample.Records {
-			b.sheet(ctx, r.Shelf.One(uuid.MustParse(one.ID)))
+			b.addRecord(ctx, r.Shelf.One(uuid.MustParse(one.ID)))
 		}
 	}
 	b.Begin("Findings and their actions")
 	for _, finding := range r.Shelf.Naming(governance.KindFinding, governance.FieldAudit, state.ID) {
 		for _, one := range append([]*record.State{finding}, r.Shelf.Naming(task.Task, task.FieldFor, finding.ID)...) {
-			b.sheet(ctx, one)
+			b.addRecord(ctx, one)
 		}
 	}
 	pack, err := audit.Pack(&b.Dossier, func(w io.Writer) error { return r.Audit.History(ctx, w) }, r.Audit.Signer())
 	return api.DownloadBytes("text/html", "audit-pack.html", pack), cmp.Or(b.err, err)
 }
 
-func (b *binding) bindControls(ctx context.Context, of *record.State) {
+func (b *dossierBuilder) addControls(ctx context.Context, of *record.State) {
 	b.Begin("Controls and their evidence")
-	for _, control := range controlsOf(b.Reading, of) {
-		view := controlView(ctx, b.Reading, control, b.reader)
-		facts := []audit.Fact{{Label: "Light today", Text: lightWord(view.Light)}}
+	for _, control := range linkedControls(b.Reading, of) {
+		view := evaluateControl(ctx, b.Reading, control, b.reader)
+		facts := []audit.Fact{{Label: "Light today", Text: auditorRating(view.Light)}}
 		for _, proof := range view.Proofs {
-			text := proof.Text + " (" + lightWord(proof.Light) + ")"
+			text := proof.Text + " (" + auditorRating(proof.Light) + ")"
 			for _, one := range proof.Records {
 				text += "\n" + api.JoinNonEmpty(" ", one.Number, one.Title)
 			}
 			facts = append(facts, audit.Fact{Label: proof.Label, Text: text})
 		}
-		b.sheet(ctx, control, facts...)
+		b.addRecord(ctx, control, facts...)
 		for _, evidence := range b.Shelf.Naming(governance.KindEvidence, governance.FieldControl, control.ID) {
-			b.sheet(ctx, evidence)
+			b.addRecord(ctx, evidence)
 		}
 	}
 }
 
-// lightWord names a light for an auditor, who could read "none" as "no objections".
-func lightWord(light governance.Light) string {
+// auditorRating names a traffic-light rating for an auditor, who could misread "none" as "no objections".
+func auditorRating(light governance.Light) string {
 	if light == governance.Unlit {
 		return "not enough evidence"
 	}
 	return string(light)
 }
 
-// sheet adds a record with its values, approvals, files and history.
-func (b *binding) sheet(ctx context.Context, state *record.State, facts ...audit.Fact) {
+// addRecord adds a sheet with a record's values, approvals, files and history.
+func (b *dossierBuilder) addRecord(ctx context.Context, state *record.State, facts ...audit.Fact) {
 	if state == nil {
 		return
 	}
@@ -102,14 +103,14 @@ func (b *binding) sheet(ctx context.Context, state *record.State, facts ...audit
 	sheet := audit.Sheet{Title: api.JoinNonEmpty(" ", cmp.Or(state.Text(trait.FieldNumber), kind.Label+":"), state.Text(kind.Title)), Facts: facts}
 	for _, passage := range governance.Passages(kind, state) {
 		if passage.Field.Type != record.TypeEntry && passage.Field.Name != kind.Title && passage.Field.Name != trait.FieldNumber {
-			sheet.Say(passage.Field.Label, passageWords(b.Reading, kind, &passage, b.reader))
+			sheet.Say(passage.Field.Label, passageText(b.Reading, kind, &passage, b.reader))
 		}
 	}
 	for _, vote := range approval.VotesOn(state) {
 		sheet.Say(map[bool]string{true: "Approved by", false: "Refused by"}[vote.Yes], api.JoinNonEmpty(" · ", b.Desk.NameOf(vote.By), b.reader.DateTime(vote.At.Time()), vote.Reason))
 	}
 	for _, file := range attachment.Of(state) {
-		sheet.Files = append(sheet.Files, b.enclosed(file))
+		sheet.Files = append(sheet.Files, b.enclose(file))
 	}
 	rows, err := b.Store.History(ctx, state.ID)
 	b.err = cmp.Or(b.err, err)
@@ -117,14 +118,14 @@ func (b *binding) sheet(ctx context.Context, state *record.State, facts ...audit
 		if field, known := kind.Field(row.Field); known && row.Field != trait.FieldPhases {
 			sheet.Steps = append(sheet.Steps, audit.Step{
 				Entry: row.Commit, At: b.reader.DateTime(row.At.Time()), By: cmp.Or(b.Desk.NameOf(row.Author), "Holdfast"), Result: string(row.Result),
-				Fact: audit.Fact{Label: field.Label, Text: passageWords(b.Reading, kind, &governance.Passage{Field: &field, Value: row.To}, b.reader)},
+				Fact: audit.Fact{Label: field.Label, Text: passageText(b.Reading, kind, &governance.Passage{Field: &field, Value: row.To}, b.reader)},
 			})
 		}
 	}
 	b.Add(sheet)
 }
 
-func passageWords(r *api.Reading, kind *record.Kind, p *governance.Passage, reader api.Localizer) string {
+func passageText(r *api.Reading, kind *record.Kind, p *governance.Passage, reader api.Localizer) string {
 	switch {
 	case len(p.Value) == 0 || p.Field.Type == record.TypeEntry || p.Field.Type == record.TypeMarkdown:
 		return p.Text()
@@ -136,14 +137,14 @@ func passageWords(r *api.Reading, kind *record.Kind, p *governance.Passage, read
 	return r.ExportValue(kind, *p.Field, p.Value)
 }
 
-func (b *binding) enclosed(file attachment.File) audit.Enclosure {
-	content := contentOf(b.Reading, file, dossierFileBytesMax-b.bytes)
+func (b *dossierBuilder) enclose(file attachment.File) audit.Enclosure {
+	content := readAttachment(b.Reading, file, maxDossierFileBytes-b.bytes)
 	b.bytes += int64(len(content))
 	return audit.Enclosure{Name: file.Name, Hash: file.Blob.String(), Content: content}
 }
 
-// contentOf gives a file; nil where it is larger than bytesMax, or cannot be read on this device.
-func contentOf(r *api.Reading, file attachment.File, bytesMax int64) []byte {
+// readAttachment returns a file's content, or nil if it exceeds bytesMax or cannot be read on this device.
+func readAttachment(r *api.Reading, file attachment.File, bytesMax int64) []byte {
 	if file.Size > bytesMax {
 		return nil
 	}

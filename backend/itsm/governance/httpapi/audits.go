@@ -20,7 +20,7 @@ type AuditView struct {
 	Findings []api.LinkedView `json:"findings"`
 }
 
-// AuditSample is drawn from the records of a list that were made in the audited period.
+// AuditSample is a sample of the records in a list that were created in the audited period.
 type AuditSample struct {
 	List       string           `json:"list"`
 	Population int              `json:"population"`
@@ -30,19 +30,20 @@ type AuditSample struct {
 }
 
 func (s routes) registerAudits(router huma.API) {
-	api.Handle(router, http.MethodGet, "/audits/{id}", "get-audit", "The samples and findings of an audit", api.WithReading(s.Server, api.Localized(auditView)))
-	api.HandleDownload(router, "/audits/{id}/pack", "audit-pack", "One sealed page with records, evidence and the whole agreed history", "text/html", api.WithDocument(s.Server, auditPack))
+	api.Handle(router, http.MethodGet, "/audits/{id}", "get-audit", "The samples and findings of an audit", api.WithReading(s.Server, api.Localized(getAudit)))
+	api.HandleDownload(router, "/audits/{id}/pack", "audit-pack", "One sealed page with records, evidence and the whole agreed history", "text/html", api.WithDocument(s.Server, downloadAuditPack))
 }
 
-func auditView(ctx context.Context, r *api.Reading, in *api.LocalizedByID, reader api.Localizer) (AuditView, error) {
+func getAudit(ctx context.Context, r *api.Reading, in *api.LocalizedByID, reader api.Localizer) (AuditView, error) {
 	state, err := r.Find(ctx, governance.KindAudit, in.ID)
 	if err != nil {
 		return AuditView{}, err
 	}
-	return AuditView{samples(ctx, r, state, reader), r.LinkedViews(r.Shelf.Naming(governance.KindFinding, governance.FieldAudit, state.ID))}, nil
+	return AuditView{drawSamples(ctx, r, state, reader), r.LinkedViews(r.Shelf.Naming(governance.KindFinding, governance.FieldAudit, state.ID))}, nil
 }
 
-func samples(ctx context.Context, r *api.Reading, of *record.State, reader api.Localizer) []AuditSample {
+// drawSamples draws a reproducible sample from each list of an audit. It returns none if the audit has no seed.
+func drawSamples(ctx context.Context, r *api.Reading, of *record.State, reader api.Localizer) []AuditSample {
 	samples, seed := []AuditSample{}, of.Text(governance.FieldSeed)
 	if seed == "" {
 		return samples
@@ -50,18 +51,18 @@ func samples(ctx context.Context, r *api.Reading, of *record.State, reader api.L
 	day := func(field string) string { return governance.DayOf(of, field, reader.Location).Format(time.DateOnly) }
 	size := int(min(cmp.Or(of.Integer(governance.FieldSize), governance.UsualSample), governance.SampleMax))
 	for _, list := range of.Texts(governance.FieldSampled) {
-		ids, err := allWritten(ctx, r, list, reader, "created:"+day(governance.FieldFrom)+".."+day(governance.FieldUntil))
-		sample, called := AuditSample{List: list, Population: len(ids), Records: []api.LinkedView{}}, map[string]record.ID{}
+		ids, err := queryAllIDs(ctx, r, list, reader, "created:"+day(governance.FieldFrom)+".."+day(governance.FieldUntil))
+		sample, idByNumber := AuditSample{List: list, Population: len(ids), Records: []api.LinkedView{}}, map[string]record.ID{}
 		if err != nil {
 			sample.Mistake = fault.SentenceOf(err)
 		}
 		for _, id := range ids {
 			row, _ := r.Tables.Row(id)
 			number := cmp.Or(row.Number, id.String())
-			sample.numbers, called[number] = append(sample.numbers, number), id
+			sample.numbers, idByNumber[number] = append(sample.numbers, number), id
 		}
 		for _, number := range governance.Draw(seed, sample.numbers, size) {
-			sample.Records = append(sample.Records, r.LinkedView(called[number]))
+			sample.Records = append(sample.Records, r.LinkedView(idByNumber[number]))
 		}
 		samples = append(samples, sample)
 	}

@@ -17,7 +17,7 @@ import (
 	reportingapi "holdfast/backend/itsm/reporting/httpapi"
 )
 
-// ControlView says whether a control holds.
+// ControlView says whether a control is effective.
 type ControlView struct {
 	Record   api.LinkedView   `json:"record"`
 	Light    governance.Light `json:"light" enum:"none,green,amber,red" doc:"the worst of its proofs"`
@@ -26,50 +26,52 @@ type ControlView struct {
 	Level    string           `json:"level"`
 	Aim      string           `json:"aim"`
 	Proofs   []Proof          `json:"proofs"`
-	Evidence []api.LinkedView `json:"evidence,omitempty" doc:"of one control: all, the oldest first"`
-	Serves   []string         `json:"serves,omitempty" doc:"of one control: in words"`
+	Evidence []api.LinkedView `json:"evidence,omitempty" doc:"for a single control: all evidence, oldest first"`
+	Serves   []string         `json:"serves,omitempty" doc:"for a single control: the requirements that it covers"`
 }
 
-// ControlList are controls, the worst first.
+// ControlList lists controls, worst first.
 type ControlList struct {
 	Controls []ControlView `json:"controls"`
 }
 
 type controlsInput struct {
 	api.Reader
-	Of string `query:"of" doc:"the id of a record: only those that it names"`
+	Of string `query:"of" doc:"a record's id: only the controls that it refers to"`
 }
 
 func (s routes) registerControls(router huma.API) {
-	api.Handle(router, http.MethodGet, "/controls", "list-controls", "Which controls hold", api.WithReading(s.Server, api.Localized(controlList)))
-	api.Handle(router, http.MethodGet, "/controls/{id}", "get-control", "A control with its evidence", api.WithReading(s.Server, api.Localized(oneControl)))
+	api.Handle(router, http.MethodGet, "/controls", "list-controls", "Which controls hold", api.WithReading(s.Server, api.Localized(listControls)))
+	api.Handle(router, http.MethodGet, "/controls/{id}", "get-control", "A control with its evidence", api.WithReading(s.Server, api.Localized(getControl)))
 }
 
-// verdicts caches the indicators and controls that one request has evaluated.
-type verdicts struct {
+// evaluationCache caches the indicators and controls that one request has evaluated.
+type evaluationCache struct {
 	proofs   map[string]Proof // by indicator
 	controls map[record.ID]ControlView
 }
 
-func verdictsOf(r *api.Reading) verdicts {
-	return api.Memo(r, func() verdicts { return verdicts{proofs: map[string]Proof{}, controls: map[record.ID]ControlView{}} })
+func evaluationCacheOf(r *api.Reading) evaluationCache {
+	return api.Memo(r, func() evaluationCache {
+		return evaluationCache{proofs: map[string]Proof{}, controls: map[record.ID]ControlView{}}
+	})
 }
 
 func lastTest(r *api.Reading, control *record.State, reader api.Localizer) governance.Test {
 	return governance.LastTest(control, r.Shelf.Naming(governance.KindEvidence, governance.FieldControl, control.ID), r.AsOf.In(reader.Location))
 }
 
-func controlView(ctx context.Context, r *api.Reading, state *record.State, reader api.Localizer) ControlView {
-	if view, known := verdictsOf(r).controls[state.ID]; known {
+func evaluateControl(ctx context.Context, r *api.Reading, state *record.State, reader api.Localizer) ControlView {
+	if view, known := evaluationCacheOf(r).controls[state.ID]; known {
 		return view
 	}
 	test := lastTest(r, state, reader)
 	view := ControlView{
 		Record: r.LinkedView(state.ID), Owner: r.Desk.NameOf(state.Ref(trait.FieldOwner)),
-		Level: state.Text(governance.FieldLevel), Aim: state.Text(governance.FieldAim), Proofs: liveProofs(ctx, r, state, reader),
+		Level: state.Text(governance.FieldLevel), Aim: state.Text(governance.FieldAim), Proofs: automatedTests(ctx, r, state, reader),
 	}
 	if test.Light != governance.Unlit {
-		view.Proofs = append(view.Proofs, testProof(r, test, reader))
+		view.Proofs = append(view.Proofs, manualTestResult(r, test, reader))
 	}
 	var lights []governance.Light
 	for _, proof := range view.Proofs {
@@ -77,25 +79,26 @@ func controlView(ctx context.Context, r *api.Reading, state *record.State, reade
 	}
 	view.Light = governance.Worst(lights)
 	view.LastHeld = governance.LastHeld(state, view.Light, test, r.AsOf)
-	verdictsOf(r).controls[state.ID] = view
+	evaluationCacheOf(r).controls[state.ID] = view
 	return view
 }
 
-func liveProofs(ctx context.Context, r *api.Reading, control *record.State, reader api.Localizer) []Proof {
+// automatedTests evaluates a control's indicator, metric target and must-be-empty list, where it has them.
+func automatedTests(ctx context.Context, r *api.Reading, control *record.State, reader api.Localizer) []Proof {
 	proofs := []Proof{}
 	if key := control.Text(governance.FieldIndicator); key != "" {
-		proofs = append(proofs, indicated(ctx, r, key, reader))
+		proofs = append(proofs, evaluateIndicator(ctx, r, key, reader))
 	}
 	if g := reportingapi.ComputeGauge(ctx, r, control, reportingapi.QuestionOf(control), reader); g.Figure != "" {
-		proofs = append(proofs, gaugeProof(&g, reader))
+		proofs = append(proofs, gaugeResult(&g, reader))
 	}
 	if list := control.Text(governance.FieldEmptyList); list != "" {
-		proofs = append(proofs, emptyListProof(ctx, r, list, reader))
+		proofs = append(proofs, emptyListResult(ctx, r, list, reader))
 	}
 	return proofs
 }
 
-func testProof(r *api.Reading, test governance.Test, reader api.Localizer) Proof {
+func manualTestResult(r *api.Reading, test governance.Test, reader api.Localizer) Proof {
 	proof := Proof{Label: reader.Translate("Last test"), Light: test.Light, Text: reader.Translate("never tested")}
 	if test.Evidence == nil {
 		return proof
@@ -109,8 +112,8 @@ func testProof(r *api.Reading, test governance.Test, reader api.Localizer) Proof
 	return proof
 }
 
-// controlsOf gives those that a record names and that are not archived.
-func controlsOf(r *api.Reading, state *record.State) (controls []*record.State) {
+// linkedControls returns the controls that a record refers to, except archived ones.
+func linkedControls(r *api.Reading, state *record.State) (controls []*record.State) {
 	for _, id := range state.Refs(governance.FieldControls) {
 		if control := r.Shelf.One(id); control != nil && !control.Archived {
 			controls = append(controls, control)
@@ -119,18 +122,18 @@ func controlsOf(r *api.Reading, state *record.State) (controls []*record.State) 
 	return controls
 }
 
-func controlList(ctx context.Context, r *api.Reading, in *controlsInput, reader api.Localizer) (ControlList, error) {
+func listControls(ctx context.Context, r *api.Reading, in *controlsInput, reader api.Localizer) (ControlList, error) {
 	list, controls := ControlList{[]ControlView{}}, r.Shelf.All(governance.KindControl, nil)
 	if in.Of != "" {
 		of, err := r.FindAny(ctx, in.Of)
 		if err != nil {
 			return list, err
 		}
-		controls = controlsOf(r, of)
+		controls = linkedControls(r, of)
 	}
 	for _, light := range governance.WorstFirst() {
 		for _, control := range controls {
-			if view := controlView(ctx, r, control, reader); view.Light == light {
+			if view := evaluateControl(ctx, r, control, reader); view.Light == light {
 				list.Controls = append(list.Controls, view)
 			}
 		}
@@ -138,29 +141,29 @@ func controlList(ctx context.Context, r *api.Reading, in *controlsInput, reader 
 	return list, nil
 }
 
-func oneControl(ctx context.Context, r *api.Reading, in *api.LocalizedByID, reader api.Localizer) (ControlView, error) {
+func getControl(ctx context.Context, r *api.Reading, in *api.LocalizedByID, reader api.Localizer) (ControlView, error) {
 	state, err := r.Find(ctx, governance.KindControl, in.ID)
 	if err != nil {
 		return ControlView{}, err
 	}
-	view := controlView(ctx, r, state, reader)
+	view := evaluateControl(ctx, r, state, reader)
 	view.Evidence = r.LinkedViews(r.Shelf.Naming(governance.KindEvidence, governance.FieldControl, state.ID))
 	frameworks, err := governanceconfig.Frameworks(r.Config.Words().Configuration())
 	for _, written := range governance.Served(state) {
-		view.Serves = append(view.Serves, requirementMeant(frameworks, written, reader))
+		view.Serves = append(view.Serves, describeRequirement(frameworks, written, reader))
 	}
 	return view, err
 }
 
-// TurnedControls gives what is to be noted on those that have begun or ceased to hold.
-func TurnedControls(ctx context.Context, v *api.Services) (turned []desk.Creation, err error) {
+// ControlStatusUpdates returns the status to record for each control that has become effective or ineffective.
+func TurnedControls(ctx context.Context, v *api.Services) (updates []desk.Creation, err error) {
 	r := v.NewReading()
 	for _, state := range r.Shelf.All(governance.KindControl, nil) {
-		holds := controlView(ctx, r, state, api.Localizer{Location: r.Zone()}).Light.Holds()
-		if holds != (state.Text(governance.FieldNoted) == governance.Passed) {
-			result := map[bool]string{true: governance.Passed, false: governance.Failed}[holds]
-			turned = append(turned, desk.Creation{ID: state.ID, Kind: state.Kind, Fields: map[string]record.Value{governance.FieldNoted: record.Text(result)}})
+		effective := evaluateControl(ctx, r, state, api.Localizer{Location: r.Zone()}).Light.Holds()
+		if effective != (state.Text(governance.FieldNoted) == governance.Passed) {
+			result := map[bool]string{true: governance.Passed, false: governance.Failed}[effective]
+			updates = append(updates, desk.Creation{ID: state.ID, Kind: state.Kind, Fields: map[string]record.Value{governance.FieldNoted: record.Text(result)}})
 		}
 	}
-	return turned, cmp.Or(ctx.Err(), r.Shelf.Err())
+	return updates, cmp.Or(ctx.Err(), r.Shelf.Err())
 }

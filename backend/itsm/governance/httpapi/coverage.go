@@ -16,15 +16,15 @@ import (
 	"holdfast/backend/itsm/governance/governanceconfig"
 )
 
-// FrameworkCoverage says what serves each entry of a framework.
+// FrameworkCoverage shows how each requirement of a framework is covered.
 type FrameworkCoverage struct {
 	Label      string           `json:"label"`
-	Frameworks []api.Choice     `json:"frameworks" doc:"all that there are"`
-	Tiers      []api.FacetCount `json:"tiers" doc:"they add up to the entries"`
+	Frameworks []api.Choice     `json:"frameworks" doc:"all available frameworks"`
+	Tiers      []api.FacetCount `json:"tiers" doc:"the number of entries in each tier"`
 	Entries    []CoveredEntry   `json:"entries"`
 }
 
-// CoveredEntry is one of them.
+// RequirementCoverage is one requirement with its controls and indicator.
 type CoveredEntry struct {
 	Number    string           `json:"number"`
 	Title     string           `json:"title"`
@@ -42,10 +42,10 @@ type coverageInput struct {
 }
 
 func (s routes) registerCoverage(router huma.API) {
-	api.Handle(router, http.MethodGet, "/coverage/{name}", "coverage", "What serves each entry of a framework", api.WithReading(s.Server, api.Localized(coverage)))
+	api.Handle(router, http.MethodGet, "/coverage/{name}", "coverage", "What serves each entry of a framework", api.WithReading(s.Server, api.Localized(getCoverage)))
 }
 
-func coverage(ctx context.Context, r *api.Reading, in *coverageInput, reader api.Localizer) (view FrameworkCoverage, err error) {
+func getCoverage(ctx context.Context, r *api.Reading, in *coverageInput, reader api.Localizer) (view FrameworkCoverage, err error) {
 	frameworks, err := governanceconfig.Frameworks(r.Config.Words().Configuration())
 	var keys []string
 	for _, one := range frameworks {
@@ -59,9 +59,9 @@ func coverage(ctx context.Context, r *api.Reading, in *coverageInput, reader api
 	controls, counts := r.Shelf.All(governance.KindControl, nil), map[string]int{}
 	for _, entry := range frameworks[at].Entries {
 		serving := slices.DeleteFunc(slices.Clone(controls), func(control *record.State) bool {
-			return !slices.ContainsFunc(governance.Served(control), func(written string) bool { return frameworks[at].Means(written, entry.Number) })
+			return !slices.ContainsFunc(governance.Served(control), func(reference string) bool { return frameworks[at].Means(reference, entry.Number) })
 		})
-		covered := covered(ctx, r, entry, serving, reader)
+		covered := requirementCoverage(ctx, r, entry, serving, reader)
 		view.Entries = append(view.Entries, covered)
 		counts[covered.Tier]++
 	}
@@ -78,38 +78,39 @@ var tierLabels = map[string]string{
 	"data": "driven by data", "register": "kept as a register", "reference": "for reference",
 }
 
-func covered(ctx context.Context, r *api.Reading, entry governance.Requirement, controls []*record.State, reader api.Localizer) CoveredEntry {
+func requirementCoverage(ctx context.Context, r *api.Reading, entry governance.Requirement, controls []*record.State, reader api.Localizer) CoveredEntry {
 	view := CoveredEntry{
-		Number: entry.Number, Title: requirement(reader, entry), Tier: cmp.Or(entry.Tier, "register"), Indicator: entry.Indicator,
+		Number: entry.Number, Title: requirementTitle(reader, entry), Tier: cmp.Or(entry.Tier, "register"), Indicator: entry.Indicator,
 		Kinds: append([]string{}, entry.Kinds...), Controls: []ControlView{},
 	}
 	var lights []governance.Light
 	for _, state := range controls {
-		control := controlView(ctx, r, state, reader)
+		control := evaluateControl(ctx, r, state, reader)
 		view.Controls, lights = append(view.Controls, control), append(lights, control.Light)
 	}
 	if entry.Indicator != "" {
-		view.Proof, view.Tier = new(indicated(ctx, r, entry.Indicator, reader)), cmp.Or(entry.Tier, "data")
+		view.Proof, view.Tier = new(evaluateIndicator(ctx, r, entry.Indicator, reader)), cmp.Or(entry.Tier, "data")
 		lights = append(lights, view.Proof.Light)
 	}
 	view.Light = governance.Worst(lights)
 	return view
 }
 
-func requirement(s api.Localizer, entry governance.Requirement) string {
+func requirementTitle(s api.Localizer, entry governance.Requirement) string {
 	if s.German {
 		return cmp.Or(entry.German, entry.Title)
 	}
 	return entry.Title
 }
 
-func requirementMeant(frameworks []governance.Framework, written string, reader api.Localizer) string {
+// describeRequirement expands a control's reference to a requirement into the framework's name, the number and the title.
+func describeRequirement(frameworks []governance.Framework, reference string, reader api.Localizer) string {
 	for _, framework := range frameworks {
 		for _, entry := range framework.Entries {
-			if framework.Means(written, entry.Number) {
-				return framework.Label + " " + entry.Number + ": " + requirement(reader, entry)
+			if framework.Means(reference, entry.Number) {
+				return framework.Label + " " + entry.Number + ": " + requirementTitle(reader, entry)
 			}
 		}
 	}
-	return reader.Translatef("%s is in no framework.", written)
+	return reader.Translatef("%s is in no framework.", reference)
 }

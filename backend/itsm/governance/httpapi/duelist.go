@@ -15,26 +15,26 @@ import (
 	"holdfast/backend/itsm/governance"
 )
 
-// DueList is what the person of this device is to look at.
+// DueList lists the user's upcoming and overdue governance work.
 type DueList struct {
 	Due []DueRecord `json:"due" doc:"the earliest first"`
 }
 
-// DueRecord is one of them.
+// DueRecord is a record that needs an action by a date.
 type DueRecord struct {
 	Record api.LinkedView `json:"record"`
-	What   string         `json:"what" doc:"is to be done, in words"`
+	What   string         `json:"what" doc:"the required action, as text"`
 	On     time.Time      `json:"on,omitzero"`
 }
 
-// daysAhead is how long before its day a review is shown.
+// daysAhead is how many days before its date a review is shown.
 const daysAhead = 14
 
 func (s routes) registerDue(router huma.API) {
-	api.Handle(router, http.MethodGet, "/due", "list-due", "Your reviews of the coming two weeks, and those that are late", api.WithReading(s.Server, due))
+	api.Handle(router, http.MethodGet, "/due", "list-due", "Your reviews of the coming two weeks, and those that are late", api.WithReading(s.Server, listDue))
 }
 
-func due(_ context.Context, r *api.Reading, _ *api.None) (DueList, error) {
+func listDue(_ context.Context, r *api.Reading, _ *api.None) (DueList, error) {
 	list, zone := DueList{Due: []DueRecord{}}, r.Zone()
 	for _, kind := range r.Kinds.Having(trait.Reviewed) {
 		for _, state := range r.Shelf.Naming(kind, trait.FieldOwner, r.Actor.Person) {
@@ -51,13 +51,13 @@ func due(_ context.Context, r *api.Reading, _ *api.None) (DueList, error) {
 
 func governanceDue(r *api.Reading) (due []DueRecord) {
 	me, soon, zone := r.Actor.Person, r.AsOf.AddDate(0, 0, daysAhead), r.Zone()
-	add := func(so bool, state *record.State, what string, on time.Time) {
-		if so && r.Desk.PhaseOf(state) != string(workflow.Closed) {
+	add := func(condition bool, state *record.State, what string, on time.Time) {
+		if condition && r.Desk.PhaseOf(state) != string(workflow.Closed) {
 			due = append(due, DueRecord{r.LinkedView(state.ID), what, on})
 		}
 	}
 	for _, state := range r.Shelf.All(governance.KindPolicy, nil) {
-		add(governance.InForceOf(state).ID != (record.ID{}) && slices.Contains(yetToRead(r, state), me), state, "To be read", time.Time{})
+		add(governance.InForceOf(state).ID != (record.ID{}) && slices.Contains(pendingReaders(r, state), me), state, "To be read", time.Time{})
 	}
 	for _, state := range r.Shelf.All(governance.KindCampaign, map[string][]string{trait.FieldStatus: {governance.UnderWay}}) {
 		add(awaitsMyAnswer(r, state), state, "To be answered", governance.DayOf(state, trait.FieldDueOn, zone))

@@ -19,7 +19,7 @@ import (
 	reportingapi "holdfast/backend/itsm/reporting/httpapi"
 )
 
-// Proof is one part of the evidence for a control.
+// ControlResult is the result of one test or indicator of a control.
 type Proof struct {
 	Label   string           `json:"label"`
 	Light   governance.Light `json:"light" enum:"none,green,amber,red"`
@@ -28,11 +28,11 @@ type Proof struct {
 	Unknown int              `json:"unknown" doc:"how many records had no data; they never count as passed"`
 }
 
-const failingShown = 20
+const maxFailingShown = 20
 
-// writtenList gives the list that a kind with its filters means. Days are those of the reader.
-func writtenList(ctx context.Context, r *api.Reading, written string, reader api.Localizer, more ...string) (*query.Table, query.Request, error) {
-	kind, filters := governance.ReadList(written)
+// listQuery converts a list expression, which is a kind followed by filters, to a query. Dates use the localizer's time zone.
+func listQuery(ctx context.Context, r *api.Reading, expression string, reader api.Localizer, more ...string) (*query.Table, query.Request, error) {
+	kind, filters := governance.ReadList(expression)
 	if called, known := r.Kinds.Called(kind); known {
 		kind = called.Name
 	}
@@ -40,20 +40,22 @@ func writtenList(ctx context.Context, r *api.Reading, written string, reader api
 	if err != nil {
 		return nil, q, err
 	}
-	q.Order, q.Limit = query.OrderCreated, failingShown
+	q.Order, q.Limit = query.OrderCreated, maxFailingShown
 	return r.Tables.For(kind), q, nil
 }
 
-func allWritten(ctx context.Context, r *api.Reading, written string, reader api.Localizer, more ...string) ([]record.ID, error) {
-	table, q, err := writtenList(ctx, r, written, reader, more...)
+// queryAllIDs returns all records that match a list expression and the additional filters.
+func queryAllIDs(ctx context.Context, r *api.Reading, expression string, reader api.Localizer, more ...string) ([]record.ID, error) {
+	table, q, err := listQuery(ctx, r, expression, reader, more...)
 	if err != nil {
 		return nil, err
 	}
 	return api.AllIDs(table, q)
 }
 
-func firstWritten(ctx context.Context, r *api.Reading, written string, reader api.Localizer) (first []api.LinkedView, all int, err error) {
-	table, q, err := writtenList(ctx, r, written, reader)
+// queryFirstPage returns the first maxFailingShown records that match a list expression, and the total.
+func queryFirstPage(ctx context.Context, r *api.Reading, expression string, reader api.Localizer) (first []api.LinkedView, all int, err error) {
+	table, q, err := listQuery(ctx, r, expression, reader)
 	if err != nil {
 		return nil, 0, err
 	}
@@ -67,28 +69,28 @@ func firstWritten(ctx context.Context, r *api.Reading, written string, reader ap
 	return first, page.Total, nil
 }
 
-// indicated judges an indicator, once for each answer. What cannot be judged is red and says why.
-func indicated(ctx context.Context, r *api.Reading, key string, reader api.Localizer) Proof {
-	if proof, known := verdictsOf(r).proofs[key]; known {
-		return proof
+// evaluateIndicator evaluates an indicator once per request. If the evaluation fails, the result is red and gives the reason.
+func evaluateIndicator(ctx context.Context, r *api.Reading, key string, reader api.Localizer) Proof {
+	if result, known := evaluationCacheOf(r).proofs[key]; known {
+		return result
 	}
 	at := slices.Index(governance.IndicatorKeys(), key)
 	if at < 0 {
 		return Proof{Label: key, Light: governance.Unlit}
 	}
 	indicator := governance.Indicators()[at]
-	proof, err := prove(ctx, r, indicator, reader)
+	result, err := computeIndicator(ctx, r, indicator, reader)
 	if err != nil {
-		proof = Proof{Light: governance.Red, Text: fault.SentenceOf(err)}
+		result = Proof{Light: governance.Red, Text: fault.SentenceOf(err)}
 	}
-	if proof.Label = reader.Translate(indicator.Label); proof.Light == governance.Unlit && proof.Unknown == 0 {
-		proof.Text = reader.Translate("nothing to judge yet")
+	if result.Label = reader.Translate(indicator.Label); result.Light == governance.Unlit && result.Unknown == 0 {
+		result.Text = reader.Translate("nothing to judge yet")
 	}
-	verdictsOf(r).proofs[key] = proof
-	return proof
+	evaluationCacheOf(r).proofs[key] = result
+	return result
 }
 
-func prove(ctx context.Context, r *api.Reading, indicator governance.Indicator, reader api.Localizer) (proof Proof, err error) {
+func computeIndicator(ctx context.Context, r *api.Reading, indicator governance.Indicator, reader api.Localizer) (result Proof, err error) {
 	switch {
 	case indicator.Figure != "":
 		report, err := reportingapi.ComputeReport(ctx, r, indicator.Figure, reportingapi.Asking{Period: reportingapi.TrendPeriod}, reportingapi.Tracing{}, reader)
@@ -96,33 +98,33 @@ func prove(ctx context.Context, r *api.Reading, indicator governance.Indicator, 
 		if report.Total != nil {
 			g.Reached = new(*report.Total >= float64(indicator.Target))
 		}
-		return gaugeProof(&g, reader), err
+		return gaugeResult(&g, reader), err
 	case indicator.Of == "":
-		return backupProof(ctx, r, reader), nil
+		return backupResult(ctx, r, reader), nil
 	}
-	var found findings
+	var found indicatorTally
 	if indicator.Failing != "" {
-		found, err = listedFindings(ctx, r, indicator, reader)
+		found, err = tallyByFilter(ctx, r, indicator, reader)
 	} else {
-		found, err = inspectedFindings(ctx, r, indicator, reader)
+		found, err = tallyByInspection(ctx, r, indicator, reader)
 	}
-	if kind, _ := governance.ReadList(indicator.Of); kind == governance.KindFinding && found.all == 0 && audited(r) {
+	if kind, _ := governance.ReadList(indicator.Of); kind == governance.KindFinding && found.all == 0 && hasCompletedAudit(r) {
 		return Proof{Light: governance.Green, Text: reader.Translate("no open findings after a completed audit")}, err
 	}
-	return proofOf(r, found, reader), err
+	return tallyResult(r, found, reader), err
 }
 
-// findings are the records that an indicator is about: how many there are, and those that do not pass.
-type findings struct {
+// indicatorTally counts the records that an indicator covers, and lists those that fail or have no data.
+type indicatorTally struct {
 	all              int
 	failing, unknown []record.ID
 }
 
-// listedFindings evaluates an indicator that list filters can decide.
-func listedFindings(ctx context.Context, r *api.Reading, indicator governance.Indicator, reader api.Localizer) (found findings, err error) {
-	judged, err := allWritten(ctx, r, indicator.Of, reader)
+// tallyByFilter evaluates an indicator that list filters can decide.
+func tallyByFilter(ctx context.Context, r *api.Reading, indicator governance.Indicator, reader api.Localizer) (found indicatorTally, err error) {
+	judged, err := queryAllIDs(ctx, r, indicator.Of, reader)
 	if err == nil && len(judged) > 0 {
-		found.failing, err = allWritten(ctx, r, indicator.Failing, reader)
+		found.failing, err = queryAllIDs(ctx, r, indicator.Failing, reader)
 	}
 	if err == nil && indicator.Expected != "" {
 		hasData := make(map[record.ID]bool, len(judged))
@@ -133,70 +135,70 @@ func listedFindings(ctx context.Context, r *api.Reading, indicator governance.In
 		for _, class := range asset.Sorts(assetconfig.Classes(r.Config.Words().Configuration()), indicator.Class) {
 			classes = append(classes, asset.FieldClass+":"+class)
 		}
-		found.unknown, err = allWritten(ctx, r, indicator.Expected, reader, classes...)
+		found.unknown, err = queryAllIDs(ctx, r, indicator.Expected, reader, classes...)
 		found.unknown = slices.DeleteFunc(found.unknown, func(id record.ID) bool { return hasData[id] })
 	}
 	found.all = len(judged) + len(found.unknown)
 	return found, err
 }
 
-func proofOf(r *api.Reading, found findings, reader api.Localizer) Proof {
+func tallyResult(r *api.Reading, found indicatorTally, reader api.Localizer) Proof {
 	failing, unknown := len(found.failing), len(found.unknown)
-	proof := Proof{
+	result := Proof{
 		Light: governance.LightWithUnknown(failing, unknown, found.all), Unknown: unknown,
 		Text: reader.Translatef("true of %d of %d", found.all-failing-unknown, found.all),
 	}
 	if unknown > 0 {
-		proof.Text += ", " + reader.Translatef("no data for %d", unknown)
+		result.Text += ", " + reader.Translatef("no data for %d", unknown)
 	}
-	for _, id := range slices.Concat(found.failing, found.unknown)[:min(failing+unknown, failingShown)] {
-		proof.Records = append(proof.Records, r.LinkedView(id))
+	for _, id := range slices.Concat(found.failing, found.unknown)[:min(failing+unknown, maxFailingShown)] {
+		result.Records = append(result.Records, r.LinkedView(id))
 	}
-	return proof
+	return result
 }
 
-// audited reports whether an audit was completed. Until then, having no findings proves nothing.
-func audited(r *api.Reading) bool {
+// hasCompletedAudit reports whether an audit was completed. Until then, having no findings proves nothing.
+func hasCompletedAudit(r *api.Reading) bool {
 	return len(r.Tables.For(governance.KindAudit).Having(map[string][]string{trait.FieldStatus: {governance.Closed}})) > 0
 }
 
-// emptyListProof judges a list that must be empty. Where no record of its kind exists at all, an empty list is no evidence.
-func emptyListProof(ctx context.Context, r *api.Reading, list string, reader api.Localizer) Proof {
-	first, count, err := firstWritten(ctx, r, list, reader)
+// emptyListResult evaluates a list that must be empty. If no record of its kind exists at all, an empty list is no evidence.
+func emptyListResult(ctx context.Context, r *api.Reading, list string, reader api.Localizer) Proof {
+	first, count, err := queryFirstPage(ctx, r, list, reader)
 	if err != nil {
 		return Proof{Label: list, Light: governance.Red, Text: fault.SentenceOf(err)}
 	}
-	proof := Proof{Label: list, Light: governance.Red, Text: reader.Labelled("Count", strconv.Itoa(count)), Records: first}
+	result := Proof{Label: list, Light: governance.Red, Text: reader.Labelled("Count", strconv.Itoa(count)), Records: first}
 	if count > 0 {
-		return proof
+		return result
 	}
 	kind, _ := governance.ReadList(list)
-	_, recorded, err := firstWritten(ctx, r, kind, reader)
+	_, recorded, err := queryFirstPage(ctx, r, kind, reader)
 	called, known := r.Kinds.Called(kind)
-	if err == nil && recorded > 0 || known && called.Name == governance.KindFinding && audited(r) {
-		proof.Light = governance.Green
+	if err == nil && recorded > 0 || known && called.Name == governance.KindFinding && hasCompletedAudit(r) {
+		result.Light = governance.Green
 	} else {
-		proof.Light, proof.Text = governance.Unlit, reader.Translate("nothing to judge yet")
+		result.Light, result.Text = governance.Unlit, reader.Translate("nothing to judge yet")
 	}
-	return proof
+	return result
 }
 
-func gaugeProof(g *reportingapi.Gauge, reader api.Localizer) Proof {
+func gaugeResult(g *reportingapi.Gauge, reader api.Localizer) Proof {
 	if g.Mistake != "" {
 		return Proof{Label: g.Figure, Light: governance.Red, Text: g.Mistake}
 	}
-	proof := Proof{Label: g.Report.Label, Light: governance.Unlit, Text: api.JoinNonEmpty(" · ", g.Report.Text, reader.Labelled("Target", cmp.Or(g.Target, "–")), g.Report.Period)}
-	proof.Text = api.JoinNonEmpty(" · ", append([]string{proof.Text}, g.Report.Notes...)...)
+	result := Proof{Label: g.Report.Label, Light: governance.Unlit, Text: api.JoinNonEmpty(" · ", g.Report.Text, reader.Labelled("Target", cmp.Or(g.Target, "–")), g.Report.Period)}
+	result.Text = api.JoinNonEmpty(" · ", append([]string{result.Text}, g.Report.Notes...)...)
 	if g.Missed() {
-		proof.Light = governance.Red
+		result.Light = governance.Red
 	} else if g.Reached != nil {
-		proof.Light = governance.Green
+		result.Light = governance.Green
 	}
-	return proof
+	return result
 }
 
-// backupProof goes by what nodes announce, which they do only of a backup that they have restored on trial.
-func backupProof(ctx context.Context, r *api.Reading, reader api.Localizer) Proof {
+// backupResult checks the newest backup that a node announced. Nodes announce only backups that passed a trial restore.
+func backupResult(ctx context.Context, r *api.Reading, reader api.Localizer) Proof {
 	var last clock.Stamp
 	for _, cluster := range r.Shelf.All(clusterrecovery.Cluster, nil) {
 		rows, err := r.Store.History(ctx, cluster.ID)

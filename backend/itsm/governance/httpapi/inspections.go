@@ -24,13 +24,13 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// inspectedFindings evaluates an indicator that no list filter can decide, record by record.
-func inspectedFindings(ctx context.Context, r *api.Reading, indicator governance.Indicator, reader api.Localizer) (found findings, err error) {
-	ids, err := allWritten(ctx, r, indicator.Of, reader)
+// tallyByInspection evaluates an indicator that no list filter can decide, record by record.
+func tallyByInspection(ctx context.Context, r *api.Reading, indicator governance.Indicator, reader api.Localizer) (found indicatorTally, err error) {
+	ids, err := queryAllIDs(ctx, r, indicator.Of, reader)
 	if err != nil || len(ids) == 0 {
 		return found, err
 	}
-	inspect, err := inspector(ctx, r, indicator.Key, reader)
+	inspect, err := newInspector(ctx, r, indicator.Key, reader)
 	if err != nil {
 		return found, err
 	}
@@ -51,8 +51,8 @@ func inspectedFindings(ctx context.Context, r *api.Reading, indicator governance
 	return found, nil
 }
 
-// inspector reads what all records of an indicator are compared with, and returns the function that judges one of them.
-func inspector(ctx context.Context, r *api.Reading, indicator string, reader api.Localizer) (func(*record.State) (governance.Verdict, error), error) {
+// newInspector loads the data that an indicator needs, and returns the function that evaluates one record.
+func newInspector(ctx context.Context, r *api.Reading, indicator string, reader api.Localizer) (func(*record.State) (governance.Verdict, error), error) {
 	switch indicator {
 	case "plans_exercised":
 		all, err := continuityapi.ComputeReadiness(ctx, r, nil)
@@ -79,7 +79,7 @@ func inspector(ctx context.Context, r *api.Reading, indicator string, reader api
 		}, nil
 	case "suppliers_reliable":
 		return func(state *record.State) (governance.Verdict, error) {
-			missed, all, err := missedBy(ctx, r, state, reader)
+			missed, all, err := supplierMisses(ctx, r, state, reader)
 			return governance.VerdictOf(governance.LightOf(missed, all) == governance.Red, all > 0), err
 		}, nil
 	case "duties_apart":
@@ -91,11 +91,12 @@ func inspector(ctx context.Context, r *api.Reading, indicator string, reader api
 		}, nil
 	}
 	return func(state *record.State) (governance.Verdict, error) {
-		return verdict(ctx, r, indicator, state, reader), nil
+		return inspectRecord(ctx, r, indicator, state, reader), nil
 	}, nil
 }
 
-func verdict(ctx context.Context, r *api.Reading, indicator string, state *record.State, reader api.Localizer) governance.Verdict {
+// inspectRecord evaluates a record for the indicators that need no shared data. An unknown indicator fails.
+func inspectRecord(ctx context.Context, r *api.Reading, indicator string, state *record.State, reader api.Localizer) governance.Verdict {
 	fails, hasData := true, true
 	switch indicator {
 	case "changes_approved":
@@ -115,11 +116,11 @@ func verdict(ctx context.Context, r *api.Reading, indicator string, state *recor
 		light := lastTest(r, state, reader).Light
 		live := cmp.Or(state.Text(governance.FieldIndicator), state.Text(governance.FieldEmptyList), state.Text(reporting.FieldFigure)) != ""
 		if light == governance.Unlit && live {
-			return governance.NotApplicable // it relies on live evidence and asks for no tests
+			return governance.NotApplicable // it relies on automated evidence and needs no manual tests
 		}
 		fails, hasData = light == governance.Red, light != governance.Unlit
 	case "policies_read":
-		fails = governance.InForceOf(state).ID == (record.ID{}) || len(yetToRead(r, state)) > 0
+		fails = governance.InForceOf(state).ID == (record.ID{}) || len(pendingReaders(r, state)) > 0
 		hasData = len(governance.Readings(state)) > 0
 	case "breaches_reported":
 		fails = governance.ReportedLate(state, r.AsOf)
@@ -127,8 +128,8 @@ func verdict(ctx context.Context, r *api.Reading, indicator string, state *recor
 	return governance.VerdictOf(fails, hasData)
 }
 
-// missedBy counts a supplier's targets and deliveries, as its score does.
-func missedBy(ctx context.Context, r *api.Reading, of *record.State, reader api.Localizer) (missed, all int, err error) {
+// supplierMisses counts a supplier's missed and total targets and deliveries, in the same way as its scorecard.
+func supplierMisses(ctx context.Context, r *api.Reading, of *record.State, reader api.Localizer) (missed, all int, err error) {
 	var score contractapi.ScoreView
 	today := sla.DateOf(r.AsOf.In(reader.Location))
 	since := today.Add(-contractapi.ScoredDays).Midnight(reader.Location)

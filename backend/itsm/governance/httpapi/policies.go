@@ -22,9 +22,9 @@ import (
 // PolicyView has the versions of a policy, and who has read the one in force.
 type PolicyView struct {
 	Versions    []PolicyVersion `json:"versions" doc:"the newest first"`
-	Unpublished bool            `json:"unpublished" doc:"the draft differs from it"`
-	Read        bool            `json:"read" doc:"by you"`
-	Readers     []PolicyReader  `json:"readers" doc:"first those who still have to"`
+	Unpublished bool            `json:"unpublished" doc:"the draft differs from the version in force"`
+	Read        bool            `json:"read" doc:"you have read the version in force"`
+	Readers     []PolicyReader  `json:"readers" doc:"those who have not read it yet come first"`
 }
 
 // PolicyVersion is a text as it was published.
@@ -36,7 +36,7 @@ type PolicyVersion struct {
 	HTML   string    `json:"html"`
 }
 
-// PolicyReader has read it, or has to.
+// PolicyReader is a person who has read a policy or must read it.
 type PolicyReader struct {
 	ID   string    `json:"id"`
 	Name string    `json:"name"`
@@ -46,26 +46,27 @@ type PolicyReader struct {
 type policyReadInput struct {
 	api.ByID
 	Body struct {
-		Version string `json:"version" doc:"the id of the one that was read"`
+		Version string `json:"version" doc:"the id of the version that was read"`
 	}
 }
 
 func (s routes) registerPolicies(router huma.API) {
 	api.Handle(router, http.MethodGet, "/policies/{id}", "get-policy", "The versions and readers of a policy", api.WithReading(s.Server, getPolicy))
 	api.Handle(router, http.MethodPost, "/policies/{id}/versions", "publish-policy", "Put the draft in force", api.WithReading(s.Server, publishPolicy))
-	api.Handle(router, http.MethodPost, "/policies/{id}/readings", "read-policy", "Confirm that you have read a version", api.WithReading(s.Server, confirmPolicy))
+	api.Handle(router, http.MethodPost, "/policies/{id}/readings", "read-policy", "Confirm that you have read a version", api.WithReading(s.Server, acknowledgePolicy))
 }
 
-func yetToRead(r *api.Reading, policy *record.State) (readers []record.ID) {
-	all, settled := policy.Refs(governance.FieldReaders), governance.Readings(policy)
+// pendingReaders returns the active people who must still read the version in force.
+func pendingReaders(r *api.Reading, policy *record.State) (readers []record.ID) {
+	all, readAt := policy.Refs(governance.FieldReaders), governance.Readings(policy)
 	for _, id := range policy.Refs(governance.FieldTeams) {
 		if team := r.Shelf.One(id); team != nil {
 			all = slices.Concat(all, team.Refs(identity.FieldMembers), r.Tables.For(identity.Person).Having(map[string][]string{identity.FieldTeam: {id.String()}}))
 		}
 	}
 	for _, id := range all {
-		if person := r.Shelf.One(id); settled[id].IsZero() && person != nil && identity.Works(person) {
-			readers, settled[id] = append(readers, id), r.AsOf
+		if person := r.Shelf.One(id); readAt[id].IsZero() && person != nil && identity.Works(person) {
+			readers, readAt[id] = append(readers, id), r.AsOf
 		}
 	}
 	return readers
@@ -82,7 +83,7 @@ func getPolicy(ctx context.Context, r *api.Reading, in *api.ByID) (PolicyView, e
 		text, _ := trait.Said(item.Value)
 		view.Versions = append(view.Versions, PolicyVersion{item.ID.String(), i + 1, item.When().Time(), r.Desk.NameOf(item.Author), r.RenderMarkdown(text)})
 	}
-	for _, id := range slices.AppendSeq(yetToRead(r, state), maps.Keys(read)) {
+	for _, id := range slices.AppendSeq(pendingReaders(r, state), maps.Keys(read)) {
 		view.Readers = append(view.Readers, PolicyReader{id.String(), r.Desk.NameOf(id), read[id]})
 	}
 	slices.SortFunc(view.Readers, func(a, b PolicyReader) int { return cmp.Or(a.At.Compare(b.At), strings.Compare(a.Name, b.Name)) })
@@ -97,7 +98,7 @@ func publishPolicy(ctx context.Context, r *api.Reading, in *api.ByID) (api.Recor
 	return r.RecordResponse(r.Desk.Append(ctx, r.Actor, state, governance.FieldVersions, record.Named(map[string]record.Value{trait.ItemText: state.Shown(governance.FieldText)})))
 }
 
-func confirmPolicy(ctx context.Context, r *api.Reading, in *policyReadInput) (api.RecordView, error) {
+func acknowledgePolicy(ctx context.Context, r *api.Reading, in *policyReadInput) (api.RecordView, error) {
 	state, err := r.Find(ctx, governance.KindPolicy, in.ID)
 	if err != nil || governance.InForceOf(state).ID.String() != in.Body.Version {
 		return api.RecordView{}, cmp.Or[error](err, fault.New(fault.Conflict, "api.confirmPolicy", "Another version is in force. Read that one."))

@@ -21,27 +21,27 @@ import (
 	"holdfast/backend/service/metrics"
 )
 
-// PersonalData is where a person stands in the records and files of this device.
+// PersonalData lists where a person appears in the records and files on this device.
 type PersonalData struct {
-	Names     []string        `json:"names" doc:"what was looked for"`
-	Places    []PersonalPlace `json:"places" doc:"at most 2,000, first those that can be removed"`
+	Names     []string        `json:"names" doc:"the names that were searched for"`
+	Places    []PersonalPlace `json:"places" doc:"at most 2,000 matches, erasable ones first"`
 	Total     int             `json:"total"`
-	Unread    int             `json:"unread" doc:"files that could not be searched: pictures, scans, large ones, those with a password, and those that are not here"`
+	Unread    int             `json:"unread" doc:"the number of files that could not be searched: images, scans, large or password-protected files, and files that are not on this device"`
 	MayRemove bool            `json:"mayRemove"`
 }
 
-// PersonalPlace is one of them.
+// PersonalDataMatch is a field, entry or file in which a person appears.
 type PersonalPlace struct {
 	Record    api.LinkedView `json:"record"`
 	Field     string         `json:"field"`
 	Label     string         `json:"label"`
 	Item      string         `json:"item,omitempty"`
-	How       string         `json:"how" enum:"own,named,wrote,filed,linked,former,unread" doc:"filed: on their ticket; former: overwritten; unread: a file not searched"`
+	How       string         `json:"how" enum:"own,named,wrote,filed,linked,former,unread" doc:"filed: attached to their ticket; former: an overwritten value; unread: a file that could not be searched"`
 	Text      string         `json:"text"`
 	Removable bool           `json:"removable"`
-	Shared    bool           `json:"shared,omitempty" doc:"a file that records of others have too, and keep"`
+	Shared    bool           `json:"shared,omitempty" doc:"the file is also attached to other people's records, where it stays"`
 	file      *attachment.File
-	created   time.Time // of its record
+	created   time.Time // when its record was created
 }
 
 type personalInput struct {
@@ -50,16 +50,16 @@ type personalInput struct {
 	Also   []string `query:"also,explode" doc:"further spellings, former names, numbers"`
 }
 
-const placesShown = 2000
+const maxMatchesShown = 2000
 
 func (s routes) registerPrivacy(router huma.API) {
-	api.Handle(router, http.MethodGet, "/personal-data", "personal-data", "Find a person in all records and files", api.WithReading(s.Server, api.Localized(personalData)))
-	api.HandleDownload(router, "/personal-data/file", "personal-data-file", "The same as one page with the files, to be given out", "text/html", api.WithDocument(s.Server, givenOut))
-	api.Handle(router, http.MethodPost, "/removals", "remove-places", "Remove texts and files for good, up to the first that is refused", api.WithReading(s.Server, removePlaces))
+	api.Handle(router, http.MethodGet, "/personal-data", "personal-data", "Find a person in all records and files", api.WithReading(s.Server, api.Localized(getPersonalData)))
+	api.HandleDownload(router, "/personal-data/file", "personal-data-file", "The same as one page with the files, to be given out", "text/html", api.WithDocument(s.Server, exportSubjectAccess))
+	api.Handle(router, http.MethodPost, "/removals", "remove-places", "Remove texts and files for good, up to the first that is refused", api.WithReading(s.Server, erasePersonalData))
 }
 
-// seeking goes through all records for one person.
-type seeking struct {
+// personalDataSearch searches all records for one person.
+type personalDataSearch struct {
 	*api.Reading
 	reader   api.Localizer
 	person   record.ID
@@ -67,31 +67,31 @@ type seeking struct {
 	found    PersonalData
 	files    textextract.Reader
 	searched map[record.Hash]searchedFile
-	attached map[record.Hash]int           // how often each file is, in all records
-	former   map[record.ID][]record.Change // changes that overwrote a text with the person
+	attached map[record.Hash]int           // how often each file is attached, across all records
+	former   map[record.ID][]record.Change // history entries that overwrote a text that named the person
 }
 
-func seek(ctx context.Context, r *api.Reading, in *personalInput, reader api.Localizer) (s *seeking, err error) {
+func searchPersonalData(ctx context.Context, r *api.Reading, in *personalInput, reader api.Localizer) (s *personalDataSearch, err error) {
 	person := &record.State{}
-	if id := cmp.Or(in.Person, onlyOneCalled(r, in.Also)); id != "" {
+	if id := cmp.Or(in.Person, findPersonByName(r, in.Also)); id != "" {
 		if person, err = r.Find(ctx, identity.Person, id); err != nil {
 			return nil, err
 		}
 	}
-	s = &seeking{Reading: r, reader: reader, person: person.ID, names: governance.NamesOf(person, in.Also...)}
+	s = &personalDataSearch{Reading: r, reader: reader, person: person.ID, names: governance.NamesOf(person, in.Also...)}
 	s.searched, s.attached = map[record.Hash]searchedFile{}, map[record.Hash]int{}
 	if len(s.names.Written) == 0 && in.Person == "" {
 		return nil, fault.New(fault.Invalid, "api.seek", "Choose a person, or write a name of at least three letters.")
 	}
 	s.found = PersonalData{Names: append([]string{}, s.names.Written...), Places: []PersonalPlace{}}
 	defer s.files.Close()
-	if err := s.lookBack(ctx); err != nil {
+	if err := s.searchHistories(ctx); err != nil {
 		return nil, err
 	}
-	s.lookInto(ctx, person)
+	s.searchRecord(ctx, person)
 	err = r.Store.EachView(ctx, func(state *record.State) error {
 		if state.ID != person.ID {
-			s.lookInto(ctx, state)
+			s.searchRecord(ctx, state)
 		}
 		return nil
 	})
@@ -99,8 +99,9 @@ func seek(ctx context.Context, r *api.Reading, in *personalInput, reader api.Loc
 	return s, err
 }
 
-// onlyOneCalled gives the id of the person whose whole name was typed, so that what points to their record is found too; "" for none or several.
-func onlyOneCalled(r *api.Reading, names []string) string {
+// findPersonByName returns the id of the only person whose full name is in names, so that references to their record are found too. It
+// returns "" for none or several.
+func findPersonByName(r *api.Reading, names []string) string {
 	var ids []record.ID
 	for _, name := range names {
 		ids = append(ids, r.Tables.For(identity.Person).Called(strings.TrimSpace(name))...)
@@ -111,22 +112,22 @@ func onlyOneCalled(r *api.Reading, names []string) string {
 	return ids[0].String()
 }
 
-// markSharedFiles tells which files others have too, such as a logo or a form.
-func (s *seeking) markSharedFiles() {
-	for _, place := range s.found.Places {
-		if place.file != nil {
-			s.attached[place.file.Blob]--
+// markSharedFiles marks the matched files that are also attached elsewhere, such as a logo or a form.
+func (s *personalDataSearch) markSharedFiles() {
+	for _, match := range s.found.Places {
+		if match.file != nil {
+			s.attached[match.file.Blob]--
 		}
 	}
-	for i, place := range s.found.Places {
-		if place.file != nil && s.attached[place.file.Blob] > 0 {
+	for i, match := range s.found.Places {
+		if match.file != nil && s.attached[match.file.Blob] > 0 {
 			s.found.Places[i].Shared = true
 		}
 	}
 }
 
-// lookBack finds the person in the histories, which go on showing what was corrected.
-func (s *seeking) lookBack(ctx context.Context) error {
+// searchHistories finds the person in overwritten values, which histories still show.
+func (s *personalDataSearch) searchHistories(ctx context.Context) error {
 	s.former = map[record.ID][]record.Change{}
 	return s.Store.EachOverwritten(ctx, func(id record.ID, change *record.Change) error {
 		if s.names.In(change.From.AsText()) {
@@ -136,45 +137,45 @@ func (s *seeking) lookBack(ctx context.Context) error {
 	})
 }
 
-// formerPlaces gives the fields of a record that had the person, and are not among its places for what they hold now.
-func (s *seeking) formerPlaces(kind *record.Kind, state *record.State, present []PersonalPlace) (places []PersonalPlace) {
+// formerMatches returns the fields of a record that once named the person and are not among the present matches.
+func (s *personalDataSearch) formerMatches(kind *record.Kind, state *record.State, present []PersonalPlace) (matches []PersonalPlace) {
 	for _, change := range s.former[state.ID] {
 		field, known := kind.Field(change.Field)
-		listed := func(place PersonalPlace) bool { return place.Field == change.Field }
-		if !known || slices.ContainsFunc(present, listed) || slices.ContainsFunc(places, listed) {
+		listed := func(match PersonalPlace) bool { return match.Field == change.Field }
+		if !known || slices.ContainsFunc(present, listed) || slices.ContainsFunc(matches, listed) {
 			continue
 		}
 		if p := (governance.Passage{Field: &field, Value: change.From}); p.Text() != "" {
-			places = append(places, PersonalPlace{
-				Record: s.LinkedView(state.ID), Field: field.Name, Label: field.Label, How: "former", Text: p.Text(), Removable: offered(kind.Name, &p),
+			matches = append(matches, PersonalPlace{
+				Record: s.LinkedView(state.ID), Field: field.Name, Label: field.Label, How: "former", Text: p.Text(), Removable: isErasable(kind.Name, &p),
 			})
 		}
 	}
-	return places
+	return matches
 }
 
-func (s *seeking) lookInto(ctx context.Context, state *record.State) {
+func (s *personalDataSearch) searchRecord(ctx context.Context, state *record.State) {
 	kind, known := s.Kinds.Kind(state.Kind)
 	if !known {
 		return
 	}
-	var places []PersonalPlace
+	var matches []PersonalPlace
 	for _, p := range governance.Passages(kind, state) {
-		how, file := s.how(ctx, state, &p)
+		how, file := s.matchType(ctx, state, &p)
 		if how != "" {
-			if text := passageWords(s.Reading, kind, &p, s.reader); text != "" && text != record.Removed {
-				places = append(places, PersonalPlace{
+			if text := passageText(s.Reading, kind, &p, s.reader); text != "" && text != record.Removed {
+				matches = append(matches, PersonalPlace{
 					Record: s.LinkedView(state.ID), Field: p.Field.Name, Label: p.Field.Label, Item: api.IDOrEmpty(p.Item),
-					How: how, Text: text, Removable: offered(kind.Name, &p), file: file,
+					How: how, Text: text, Removable: isErasable(kind.Name, &p), file: file,
 				})
 			}
 		}
 	}
-	places = append(places, s.formerPlaces(kind, state, places)...)
-	if slices.ContainsFunc(places, func(p PersonalPlace) bool { return p.How != "unread" }) {
-		for _, place := range places {
-			place.created = state.Created.When().Time()
-			s.found.Places = append(s.found.Places, place)
+	matches = append(matches, s.formerMatches(kind, state, matches)...)
+	if slices.ContainsFunc(matches, func(p PersonalPlace) bool { return p.How != "unread" }) {
+		for _, match := range matches {
+			match.created = state.Created.When().Time()
+			s.found.Places = append(s.found.Places, match)
 		}
 	}
 }
@@ -182,11 +183,11 @@ func (s *seeking) lookInto(ctx context.Context, state *record.State) {
 // searchedFile says whether a file names the person, and whether all of it could be read.
 type searchedFile struct{ named, whole bool }
 
-// search reads a file once, however often it is attached.
-func (s *seeking) search(ctx context.Context, file attachment.File) searchedFile {
+// searchFile searches a file once, however often it is attached.
+func (s *personalDataSearch) searchFile(ctx context.Context, file attachment.File) searchedFile {
 	searched, known := s.searched[file.Blob]
 	if !known {
-		content := contentOf(s.Reading, file, textextract.BytesMax)
+		content := readAttachment(s.Reading, file, textextract.BytesMax)
 		words, whole := s.files.Words(ctx, content)
 		searched = searchedFile{named: s.names.In(words), whole: whole && content != nil}
 		s.searched[file.Blob] = searched
@@ -194,13 +195,13 @@ func (s *seeking) search(ctx context.Context, file attachment.File) searchedFile
 	return searched
 }
 
-// how tells in which way a passage has the person; "": in none.
-func (s *seeking) how(ctx context.Context, state *record.State, p *governance.Passage) (how string, file *attachment.File) {
+// matchType returns how a passage relates to the person, or "" if it does not. It also returns the passage's attachment, if any.
+func (s *personalDataSearch) matchType(ctx context.Context, state *record.State, p *governance.Passage) (how string, file *attachment.File) {
 	named := s.names.In(p.Text())
 	if p.Field.Name == attachment.Field {
 		if attached, is := attachment.Read(p.Value); is {
 			s.attached[attached.Blob]++
-			searched := s.search(ctx, attached)
+			searched := s.searchFile(ctx, attached)
 			named, file = named || searched.named, &attached
 			if !searched.whole {
 				how = "unread"
@@ -227,14 +228,14 @@ func (s *seeking) how(ctx context.Context, state *record.State, p *governance.Pa
 	return how, file
 }
 
-func personalData(ctx context.Context, r *api.Reading, in *personalInput, reader api.Localizer) (PersonalData, error) {
-	s, err := seek(ctx, r, in, reader)
+func getPersonalData(ctx context.Context, r *api.Reading, in *personalInput, reader api.Localizer) (PersonalData, error) {
+	s, err := searchPersonalData(ctx, r, in, reader)
 	if err != nil {
 		return PersonalData{}, err
 	}
 	found := s.found
 	slices.SortStableFunc(found.Places, func(a, b PersonalPlace) int { return int(metrics.Whether(b.Removable) - metrics.Whether(a.Removable)) })
-	found.Total, found.Places = len(found.Places), found.Places[:min(len(found.Places), placesShown)]
-	found.MayRemove, err = mayRemove(r)
+	found.Total, found.Places = len(found.Places), found.Places[:min(len(found.Places), maxMatchesShown)]
+	found.MayRemove, err = canErase(r)
 	return found, err
 }

@@ -21,12 +21,12 @@ import (
 	"holdfast/backend/itsm/ticket/visit"
 )
 
-// DryRun says what a retention rule would remove now.
+// RetentionDryRun reports what a retention rule would erase now.
 type DryRun struct {
-	Before    time.Time        `json:"before" doc:"records that were closed or, of people, made inactive before this"`
+	Before    time.Time        `json:"before" doc:"the cut-off: records closed, or people made inactive, before this time"`
 	Total     int              `json:"total"`
-	Records   []api.LinkedView `json:"records" doc:"the oldest 100, which one run takes"`
-	Texts     int              `json:"texts" doc:"with files, in those"`
+	Records   []api.LinkedView `json:"records" doc:"the oldest 100, which one run processes"`
+	Texts     int              `json:"texts" doc:"the number of texts and files in those records"`
 	MayRemove bool             `json:"mayRemove"`
 	places    []RemovedPlace
 }
@@ -35,19 +35,19 @@ type retentionInput struct {
 	api.ByID
 	api.Reader
 	Body struct {
-		Records []string `json:"records" doc:"those of the dry run: nothing else is removed"`
+		Records []string `json:"records" doc:"the records from the dry run; nothing else is erased"`
 	}
 }
 
-const recordsInOneRun = 100
+const maxRecordsPerRun = 100
 
 func (s routes) registerRetention(router huma.API) {
-	api.Handle(router, http.MethodGet, "/retention-rules/{id}/run", "retention-dry-run", "What a retention rule would remove", api.WithReading(s.Server, api.Localized(dryRun)))
+	api.Handle(router, http.MethodGet, "/retention-rules/{id}/run", "retention-dry-run", "What a retention rule would remove", api.WithReading(s.Server, api.Localized(dryRunRetention)))
 	api.Handle(router, http.MethodPost, "/retention-rules/{id}/run", "retention-run", "Remove that for good", api.WithReading(s.Server, api.Localized(runRetention)))
 }
 
-// endOf gives when a record ceased to be in use; zero: it has not.
-func endOf(r *api.Reading, state *record.State) time.Time {
+// retentionStart returns when a record went out of use, or the zero time if it is still in use.
+func retentionStart(r *api.Reading, state *record.State) time.Time {
 	switch {
 	case r.Desk.PhaseOf(state) == string(workflow.Closed):
 		return cmp.Or(state.Time(trait.FieldClosedAt), state.Time(trait.FieldResolvedAt), state.Origin(trait.FieldStatus).When().Time())
@@ -59,7 +59,7 @@ func endOf(r *api.Reading, state *record.State) time.Time {
 	return time.Time{}
 }
 
-func dryRun(ctx context.Context, r *api.Reading, in *api.LocalizedByID, reader api.Localizer) (run DryRun, err error) {
+func dryRunRetention(ctx context.Context, r *api.Reading, in *api.LocalizedByID, reader api.Localizer) (run DryRun, err error) {
 	rule, err := r.Find(ctx, governance.KindRetention, in.ID)
 	if err != nil {
 		return run, err
@@ -69,50 +69,50 @@ func dryRun(ctx context.Context, r *api.Reading, in *api.LocalizedByID, reader a
 		return run, fault.New(fault.Invalid, "api.dryRun", "Records are kept for 1 to 1,200 months.")
 	}
 	run.Before, run.Records = r.AsOf.In(reader.Location).AddDate(0, -int(months), 0), []api.LinkedView{}
-	ids, err := allWritten(ctx, r, rule.Text(governance.FieldRecords), reader)
+	ids, err := queryAllIDs(ctx, r, rule.Text(governance.FieldRecords), reader)
 	if err != nil {
 		return run, err
 	}
-	due, err := outlivedAmong(ctx, r, ids, run.Before)
+	due, err := findExpired(ctx, r, ids, run.Before)
 	if err != nil {
 		return run, err
 	}
 	run.Total = len(due)
-	for _, one := range due[:min(len(due), recordsInOneRun)] {
+	for _, one := range due[:min(len(due), maxRecordsPerRun)] {
 		run.Records = append(run.Records, r.LinkedView(one.id))
 		run.places = append(run.places, one.places...)
 	}
 	run.Texts = len(run.places)
-	run.MayRemove, err = mayRemove(r)
+	run.MayRemove, err = canErase(r)
 	return run, err
 }
 
-// outlivedRecord is one that a rule takes, with what it takes of it.
-type outlivedRecord struct {
+// expiredRecord is a record past its retention period, with the content to erase.
+type expiredRecord struct {
 	id     record.ID
 	places []RemovedPlace
 }
 
-// outlivedAmong gives those of some records that ended before an instant, in their order.
-func outlivedAmong(ctx context.Context, r *api.Reading, ids []record.ID, before time.Time) ([]outlivedRecord, error) {
-	all, order := make([]outlivedRecord, len(ids)), make(map[record.ID]int, len(ids))
+// findExpired returns the records among ids that went out of use before a time and have content to erase, in the order of ids.
+func findExpired(ctx context.Context, r *api.Reading, ids []record.ID, before time.Time) ([]expiredRecord, error) {
+	all, order := make([]expiredRecord, len(ids)), make(map[record.ID]int, len(ids))
 	for i, id := range ids {
 		order[id] = i
 	}
 	err := r.Store.EachView(ctx, func(state *record.State) error {
-		if at, listed := order[state.ID]; listed && cmp.Or(endOf(r, state), before).Before(before) {
-			all[at] = outlivedRecord{state.ID, writtenIn(r, state)}
+		if at, listed := order[state.ID]; listed && cmp.Or(retentionStart(r, state), before).Before(before) {
+			all[at] = expiredRecord{state.ID, erasableContent(r, state)}
 		}
 		return nil
 	})
-	return slices.DeleteFunc(all, func(one outlivedRecord) bool { return len(one.places) == 0 }), err
+	return slices.DeleteFunc(all, func(one expiredRecord) bool { return len(one.places) == 0 }), err
 }
 
-// writtenIn gives what people wrote in a record, and attached to it.
-func writtenIn(r *api.Reading, state *record.State) (places []RemovedPlace) {
+// erasableContent returns the texts and files that people added to a record.
+func erasableContent(r *api.Reading, state *record.State) (places []RemovedPlace) {
 	kind, _ := r.Kinds.Kind(state.Kind)
 	for _, p := range governance.Passages(kind, state) {
-		if p.Written(kind.Name) && offered(kind.Name, &p) {
+		if p.Written(kind.Name) && isErasable(kind.Name, &p) {
 			places = append(places, RemovedPlace{Record: state.ID.String(), Field: p.Field.Name, Item: api.IDOrEmpty(p.Item)})
 		}
 	}
@@ -120,21 +120,22 @@ func writtenIn(r *api.Reading, state *record.State) (places []RemovedPlace) {
 }
 
 func runRetention(ctx context.Context, r *api.Reading, in *retentionInput, reader api.Localizer) (Removals, error) {
-	run, err := dryRun(ctx, r, &api.LocalizedByID{ByID: in.ByID}, reader)
+	run, err := dryRunRetention(ctx, r, &api.LocalizedByID{ByID: in.ByID}, reader)
 	if err != nil {
 		return Removals{}, err
 	}
 	seen := slices.DeleteFunc(run.places, func(p RemovedPlace) bool { return !slices.Contains(in.Body.Records, p.Record) })
 	why := reader.Translatef("Retention rule: ended before %s", reader.Date(run.Before))
-	done, err := removeAll(ctx, r, seen, why)
+	done, err := eraseAll(ctx, r, seen, why)
 	if done.Removed > 0 {
-		err = cmp.Or(err, noteRun(ctx, r, in.ID, seen[:done.Removed], reader))
+		err = cmp.Or(err, logRetentionRun(ctx, r, in.ID, seen[:done.Removed], reader))
 	}
 	return done, err
 }
 
-// noteRun writes on a rule which records a run took: an auditor asks for that. It names them by their numbers, or ids, as their titles are what went.
-func noteRun(ctx context.Context, r *api.Reading, rule string, removed []RemovedPlace, reader api.Localizer) error {
+// logRetentionRun adds a note to a rule that lists the records of a run, for auditors. It uses numbers or ids, because the titles were
+// erased.
+func logRetentionRun(ctx context.Context, r *api.Reading, rule string, removed []RemovedPlace, reader api.Localizer) error {
 	state, err := r.Find(ctx, governance.KindRetention, rule)
 	if err != nil {
 		return err

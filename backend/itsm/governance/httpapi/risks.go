@@ -23,70 +23,70 @@ import (
 	"holdfast/backend/service/metrics"
 )
 
-// RatedRisk says how great a risk is.
+// RatedRisk is a risk with its inherent and residual exposure.
 type RatedRisk struct {
 	Record       api.LinkedView      `json:"record"`
 	Owner        string              `json:"owner"`
 	Before       governance.Exposure `json:"before"`
-	Now          governance.Exposure `json:"now" doc:"under those of its controls that hold"`
-	Alternatives []Alternative       `json:"alternatives,omitempty" doc:"of one risk. The first is the risk itself: doing nothing"`
+	Now          governance.Exposure `json:"now" doc:"the residual risk, given its effective controls"`
+	Alternatives []Alternative       `json:"alternatives,omitempty" doc:"for a single risk: its treatment options; the first is to do nothing"`
 	Currency     string              `json:"currency,omitempty"`
 }
 
-// Alternative is one way to treat a risk. Money is in cents a year.
+// TreatmentOption is one way to treat a risk. Amounts are in cents per year.
 type Alternative struct {
 	Record api.LinkedView      `json:"record"`
 	Cost   int64               `json:"cost"`
-	Yearly *int64              `json:"yearly" doc:"with the losses that are left; null without a loss or a rate"`
+	Yearly *int64              `json:"yearly" doc:"the annual cost including the remaining expected losses; null without a loss or a rate"`
 	Left   governance.Exposure `json:"left"`
 	Chosen bool                `json:"chosen"`
 }
 
-// HeatMap has the open risks, the greatest first.
+// HeatMap holds the open risks, highest first.
 type HeatMap struct {
 	Risks []RatedRisk           `json:"risks"`
 	Cells []governance.Exposure `json:"cells" doc:"all 25, in rows from the most likely"`
 }
 
 func (s routes) registerRisks(router huma.API) {
-	api.Handle(router, http.MethodGet, "/risks", "heat-map", "The open risks before and under their controls", api.WithReading(s.Server, api.Localized(heatMap)))
+	api.Handle(router, http.MethodGet, "/risks", "heat-map", "The open risks before and under their controls", api.WithReading(s.Server, api.Localized(getHeatMap)))
 	api.Handle(router, http.MethodGet, "/risks/proposals", "propose-risks", "Risks that what has happened suggests", api.WithReading(s.Server, api.Localized(riskProposals)))
-	api.Handle(router, http.MethodGet, "/risks/{id}", "rated-risk", "A risk with its alternatives compared", api.WithReading(s.Server, api.Localized(oneRisk)))
+	api.Handle(router, http.MethodGet, "/risks/{id}", "rated-risk", "A risk with its alternatives compared", api.WithReading(s.Server, api.Localized(getRisk)))
 }
 
-func risk(ctx context.Context, r *api.Reading, state *record.State, reader api.Localizer) RatedRisk {
+func rateRisk(ctx context.Context, r *api.Reading, state *record.State, reader api.Localizer) RatedRisk {
 	before := governance.ExposureOf(state)
 	view := RatedRisk{Record: r.LinkedView(state.ID), Owner: r.Desk.NameOf(state.Ref(trait.FieldOwner)), Before: before, Now: before}
-	for _, control := range controlsOf(r, state) {
-		if controlView(ctx, r, control, reader).Light.Holds() {
+	for _, control := range linkedControls(r, state) {
+		if evaluateControl(ctx, r, control, reader).Light.Holds() {
 			view.Now = view.Now.Lowered(control)
 		}
 	}
 	return view
 }
 
-func heatMap(ctx context.Context, r *api.Reading, _ *api.Reader, reader api.Localizer) (HeatMap, error) {
+func getHeatMap(ctx context.Context, r *api.Reading, _ *api.Reader, reader api.Localizer) (HeatMap, error) {
 	view := HeatMap{Risks: []RatedRisk{}}
 	for cell := range 25 {
 		view.Cells = append(view.Cells, governance.Exposed(5-cell/5, 1+cell%5))
 	}
 	for _, state := range r.Shelf.All(governance.KindRisk, map[string][]string{query.FacetPhase: {string(workflow.Open), string(workflow.Paused)}}) {
-		view.Risks = append(view.Risks, risk(ctx, r, state, reader))
+		view.Risks = append(view.Risks, rateRisk(ctx, r, state, reader))
 	}
 	slices.SortStableFunc(view.Risks, func(a, b RatedRisk) int { return b.Now.Score - a.Now.Score })
 	return view, nil
 }
 
-func oneRisk(ctx context.Context, r *api.Reading, in *api.LocalizedByID, reader api.Localizer) (RatedRisk, error) {
+func getRisk(ctx context.Context, r *api.Reading, in *api.LocalizedByID, reader api.Localizer) (RatedRisk, error) {
 	state, err := r.Find(ctx, governance.KindRisk, in.ID)
 	if err != nil {
 		return RatedRisk{}, err
 	}
-	view := risk(ctx, r, state, reader)
+	view := rateRisk(ctx, r, state, reader)
 	books := financeconfig.BooksOf(r.Config.Words().Configuration())
 	view.Currency = books.Currency
 	for _, one := range append([]*record.State{state}, r.Shelf.Naming(governance.KindAlternative, governance.FieldRisk, state.ID)...) {
-		left := view.Now // doing nothing keeps the controls that hold
+		left := view.Now // doing nothing keeps the effective controls
 		if one != state {
 			left = left.After(one)
 		}
@@ -98,25 +98,25 @@ func oneRisk(ctx context.Context, r *api.Reading, in *api.LocalizedByID, reader 
 	return view, nil
 }
 
-// pattern is how often something has to go wrong before it suggests a risk.
-const pattern = 3
+// minRecurrences is how often something must go wrong before it suggests a risk.
+const minRecurrences = 3
 
 func riskProposals(ctx context.Context, r *api.Reading, _ *api.Reader, reader api.Localizer) (reportingapi.Proposals, error) {
 	p := reportingapi.NewProposer(r, reader, governance.KindRisk)
-	repeatedOutages(p)
+	proposeOutageRisks(p)
 	for _, state := range r.Shelf.All(governance.KindControl, nil) {
-		control := controlView(ctx, r, state, reader)
+		control := evaluateControl(ctx, r, state, reader)
 		if at := slices.IndexFunc(control.Proofs, func(proof Proof) bool { return proof.Light == governance.Red }); at >= 0 {
 			reason, fields := control.Proofs[at].Label+": "+control.Proofs[at].Text, map[string]any{governance.FieldControls: []string{control.Record.ID}}
 			p.Add(control.Record.ID, p.Translatef("A control fails: %s", control.Record.Title), reason, fields)
 		}
 	}
 	for _, state := range r.Shelf.All(supplier.Supplier, nil) {
-		missed, all, err := missedBy(ctx, r, state, reader)
+		missed, all, err := supplierMisses(ctx, r, state, reader)
 		if err != nil {
 			return p.All, err
 		}
-		if id := state.ID.String(); missed >= pattern && governance.LightOf(missed, all) == governance.Red {
+		if id := state.ID.String(); missed >= minRecurrences && governance.LightOf(missed, all) == governance.Red {
 			reason := p.Translatef("It missed %d of %d targets and deliveries.", missed, all)
 			p.Add(id, p.Translatef("A supplier is unreliable: %s", state.Text(trait.FieldTitle)), reason, map[string]any{contract.FieldSupplier: id})
 		}
@@ -124,7 +124,7 @@ func riskProposals(ctx context.Context, r *api.Reading, _ *api.Reader, reader ap
 	return p.All, nil
 }
 
-func repeatedOutages(p *reportingapi.Proposer) {
+func proposeOutageRisks(p *reportingapi.Proposer) {
 	outages := map[record.ID]int{}
 	for _, state := range p.DatedWithin(outage.Kind, trait.FieldStart, metrics.Period{From: p.AsOf.AddDate(0, 0, -90), To: p.AsOf.Add(time.Minute)}) {
 		for _, service := range state.Refs(outage.FieldServices) {
@@ -134,7 +134,7 @@ func repeatedOutages(p *reportingapi.Proposer) {
 		}
 	}
 	for _, service := range continuityapi.ServicesInUse(p.Reading) {
-		if id, count := service.ID.String(), outages[service.ID]; count >= pattern {
+		if id, count := service.ID.String(), outages[service.ID]; count >= minRecurrences {
 			fields := map[string]any{trait.FieldService: id, governance.FieldLikelihood: "5", trait.FieldOwner: api.IDOrEmpty(service.Ref(trait.FieldOwner))}
 			p.Add(id, p.Translatef("Repeated outages: %s", service.Text(trait.FieldTitle)), p.Translatef("%d outages in 90 days.", count), fields)
 		}

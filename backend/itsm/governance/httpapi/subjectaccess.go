@@ -14,29 +14,29 @@ import (
 	"holdfast/backend/itsm/governance"
 )
 
-// givenOut is the answer to somebody who asks what is kept of them: why and for how long, and then each place.
-func givenOut(ctx context.Context, r *api.Reading, in *personalInput, reader api.Localizer) (*huma.StreamResponse, error) {
-	s, err := seek(ctx, r, in, reader)
+// exportSubjectAccess writes the response to a subject access request: the purposes and retention periods, then every match.
+func exportSubjectAccess(ctx context.Context, r *api.Reading, in *personalInput, reader api.Localizer) (*huma.StreamResponse, error) {
+	s, err := searchPersonalData(ctx, r, in, reader)
 	if err != nil {
 		return nil, err
 	}
-	b := &binding{Reading: r, reader: reader}
+	b := &dossierBuilder{Reading: r, reader: reader}
 	b.Title, b.Language, b.Notes = reader.Translate("Personal data"), in.Language, []string{reader.DateTime(r.AsOf)}
-	b.purposes()
+	b.addProcessingActivities()
 	b.Begin(cmp.Or(r.Desk.NameOf(s.person), strings.Join(s.found.Names, ", ")))
 	for rest := s.found.Places; len(rest) > 0; {
 		count := 1
 		for count < len(rest) && rest[count].Record.ID == rest[0].Record.ID {
 			count++
 		}
-		b.places(rest[:count])
+		b.addMatches(rest[:count])
 		rest = rest[count:]
 	}
 	return api.Download("text/html", "personal-data.html", func(_ context.Context, w io.Writer) error { return b.Write(w) }), nil
 }
 
-// purposes adds the register of processing, as far as article 15 of the GDPR asks for it.
-func (b *binding) purposes() {
+// addProcessingActivities adds the parts of the record of processing activities that Article 15 of the GDPR requires.
+func (b *dossierBuilder) addProcessingActivities() {
 	kind, _ := b.Kinds.Kind(governance.KindProcessing)
 	for i, activity := range b.Shelf.All(governance.KindProcessing, nil) {
 		if i == 0 {
@@ -51,8 +51,8 @@ func (b *binding) purposes() {
 	}
 }
 
-// places adds those of one record.
-func (b *binding) places(all []PersonalPlace) {
+// addMatches adds a sheet with the matches of one record.
+func (b *dossierBuilder) addMatches(all []PersonalPlace) {
 	sheet := audit.Sheet{Title: api.JoinNonEmpty(" ", all[0].Record.Number, all[0].Record.Title)}
 	sheet.Say(b.reader.Translate("Created"), b.reader.DateTime(all[0].created))
 	for _, place := range all {
@@ -62,7 +62,7 @@ func (b *binding) places(all []PersonalPlace) {
 		case place.How == "unread":
 			sheet.Say(b.reader.Translate("File that could not be searched, not enclosed"), place.Text)
 		case place.file != nil:
-			sheet.Files = append(sheet.Files, b.enclosed(*place.file))
+			sheet.Files = append(sheet.Files, b.enclose(*place.file))
 		default:
 			sheet.Say(label, place.Text)
 		}

@@ -26,36 +26,36 @@ import (
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
-// ConnectionBoard are all mailboxes, directories, webhooks and portals.
+// ConnectionBoard lists all mailboxes, directories, webhooks and portals.
 type ConnectionBoard struct {
 	Connections []ConnectionView `json:"connections"`
 }
 
-// ConnectionView is how one stands, as the leader last said.
+// ConnectionView is the status of a connection, as last reported by the leader.
 type ConnectionView struct {
 	Connection api.LinkedView       `json:"connection"`
 	Paused     bool                 `json:"paused"`
 	HasSecret  bool                 `json:"hasSecret"`
 	Jobs       []ConnectionJob      `json:"jobs"`
-	Waiting    int                  `json:"waiting" doc:"mails or calls that have not gone out"`
-	Run        *people.DirectoryRun `json:"run,omitempty" doc:"of a directory: the last one"`
+	Waiting    int                  `json:"waiting" doc:"the number of emails or webhook calls not sent yet"`
+	Run        *people.DirectoryRun `json:"run,omitempty" doc:"for a directory: the last sync"`
 }
 
-// ConnectionJob is one direction of it.
+// ConnectionJob is the status of a connection's inbound or outbound job.
 type ConnectionJob struct {
 	Direction string    `json:"direction" enum:"in,out"`
 	Tried     bool      `json:"tried"`
 	Trouble   string    `json:"trouble,omitempty"`
-	Answer    string    `json:"answer,omitempty" doc:"the other side's own words"`
+	Answer    string    `json:"answer,omitempty" doc:"the remote system's response"`
 	Since     time.Time `json:"since,omitzero"`
 }
 
-// Traffic is what came in and went out, newest first.
+// Traffic lists inbound and outbound messages, newest first.
 type Traffic struct {
 	Lines []TrafficLine `json:"lines" doc:"the last 20 each way"`
 }
 
-// TrafficLine is one mail or call.
+// TrafficLine is one email or webhook call.
 type TrafficLine struct {
 	Record  api.Ref   `json:"record"`
 	About   *api.Ref  `json:"about,omitempty"`
@@ -69,7 +69,7 @@ type TrafficLine struct {
 	End     time.Time `json:"end,omitzero"`
 }
 
-// ConnectionSecret is shown once, where Holdfast has made it.
+// ConnectionSecret is a connection's secret. One that Holdfast generates is shown only once.
 type ConnectionSecret struct {
 	Secret string `json:"secret,omitempty" maxLength:"16384" doc:"made by Holdfast for webhooks and script tokens"`
 }
@@ -79,15 +79,15 @@ type secretInput struct {
 	Body ConnectionSecret
 }
 
-const trafficShown = 20
+const maxTrafficLines = 20
 
 func (s routes) registerConnections(router huma.API) {
-	api.Handle(router, http.MethodGet, "/connections", "list-connections", "How mailboxes, directories and webhooks stand", api.WithReading(s.Server, connections))
+	api.Handle(router, http.MethodGet, "/connections", "list-connections", "How mailboxes, directories and webhooks stand", api.WithReading(s.Server, listConnections))
 	api.Handle(router, http.MethodPost, "/connections/{id}/secret", "set-secret", "Give a connection or a script token its secret", api.WithReading(s.Server, setSecret))
-	api.Handle(router, http.MethodGet, "/records/{id}/traffic", "traffic", "The mails and calls of a connection, or the mails about a record", api.WithReading(s.Server, traffic))
+	api.Handle(router, http.MethodGet, "/records/{id}/traffic", "traffic", "The mails and calls of a connection, or the mails about a record", api.WithReading(s.Server, listTraffic))
 }
 
-func connections(_ context.Context, r *api.Reading, _ *api.None) (ConnectionBoard, error) {
+func listConnections(_ context.Context, r *api.Reading, _ *api.None) (ConnectionBoard, error) {
 	board := ConnectionBoard{Connections: []ConnectionView{}}
 	for _, state := range integrationservice.Connections(r.Shelf) {
 		view := ConnectionView{
@@ -117,8 +117,8 @@ func connectionJob(r *api.Reading, of *record.State, direction string) Connectio
 			job.Trouble, job.Answer = "It names a kind of records that there is not. Write them as incident, change, or by their letters: INC.", word
 		}
 	}
-	putOff := r.Tables.For(connection.KindDelivery).Dated(connection.FieldNextTry, connection.WaitingAt(of.ID))
-	if one := r.Shelf.One(cmp.Or(putOff...)); one != nil && direction == connection.Out {
+	deferred := r.Tables.For(connection.KindDelivery).Dated(connection.FieldNextTry, connection.WaitingAt(of.ID))
+	if one := r.Shelf.One(cmp.Or(deferred...)); one != nil && direction == connection.Out {
 		job.Trouble, job.Answer, job.Since = "Something was refused. It is tried again for three days.", one.Text(connection.FieldAnswer), one.Created.At.Time()
 		if of.Kind == connection.KindMailbox && mail.LimitsSender(mail.StatusIn(job.Answer)) {
 			job.Trouble = "The mail server limits sending from this mailbox, for example by a daily quota. Mail is retried for three days."
@@ -127,40 +127,40 @@ func connectionJob(r *api.Reading, of *record.State, direction string) Connectio
 	return job
 }
 
-func setSecret(ctx context.Context, r *api.Reading, in *secretInput) (made ConnectionSecret, err error) {
+func setSecret(ctx context.Context, r *api.Reading, in *secretInput) (generated ConnectionSecret, err error) {
 	const op = "api.setSecret"
 	id, err := api.ParseID(in.ID)
 	if err != nil {
-		return made, err
+		return generated, err
 	}
 	of := r.Shelf.One(id)
 	switch {
 	case of == nil:
-		return made, r.NotFoundError(ctx, op, id)
+		return generated, r.NotFoundError(ctx, op, id)
 	case of.Kind == connection.KindToken:
-		made.Secret = connection.Token(id, rand.Text())
-		_, err = r.Edit(ctx, id, "edit", of.Setting(alert.FieldToken, alert.TokenValue(made.Secret)))
-		return made, err
+		generated.Secret = connection.Token(id, rand.Text())
+		_, err = r.Edit(ctx, id, "edit", of.Setting(alert.FieldToken, alert.TokenValue(generated.Secret)))
+		return generated, err
 	case of.Kind == connection.KindWebhook:
-		made.Secret = remote.NewWebhookSecret()
+		generated.Secret = remote.NewWebhookSecret()
 	case !slices.Contains(connection.Served(), of.Kind) || in.Body.Secret == "":
-		return made, fault.New(fault.Invalid, op, "Name a mailbox, a directory or a portal, and give its secret.")
+		return generated, fault.New(fault.Invalid, op, "Name a mailbox, a directory or a portal, and give its secret.")
 	}
-	sealed, err := r.Seal(of, cmp.Or(made.Secret, in.Body.Secret))
+	sealed, err := r.Seal(of, cmp.Or(generated.Secret, in.Body.Secret))
 	if err != nil {
-		return made, err
+		return generated, err
 	}
-	if kept := r.Shelf.One(connection.SecretOf(id)); kept != nil {
-		_, err = r.Edit(ctx, kept.ID, "edit", kept.Setting(connection.FieldSealed, sealed))
-		return made, err
+	if existing := r.Shelf.One(connection.SecretOf(id)); existing != nil {
+		_, err = r.Edit(ctx, existing.ID, "edit", existing.Setting(connection.FieldSealed, sealed))
+		return generated, err
 	}
 	_, err = r.Desk.Create(ctx, r.Actor, desk.Creation{ID: connection.SecretOf(id), Kind: connection.KindSecret, Fields: map[string]record.Value{
 		trait.FieldTitle: of.Shown(trait.FieldTitle), connection.FieldConnection: record.Ref(id), connection.FieldSealed: sealed,
 	}})
-	return made, err
+	return generated, err
 }
 
-func traffic(_ context.Context, r *api.Reading, in *api.ByID) (Traffic, error) {
+func listTraffic(_ context.Context, r *api.Reading, in *api.ByID) (Traffic, error) {
 	all := Traffic{Lines: []TrafficLine{}}
 	id, err := api.ParseID(in.ID)
 	if err != nil {
@@ -176,7 +176,7 @@ func traffic(_ context.Context, r *api.Reading, in *api.ByID) (Traffic, error) {
 		filters = map[string][]string{connection.FieldConnection: {id.String()}}
 	}
 	for kind, outcome := range map[string]string{connection.KindMail: connection.FieldOutcome, connection.KindDelivery: connection.FieldStanding} {
-		page, err := r.Tables.For(kind).List(query.Request{Filters: filters, Order: query.OrderCreated, Descending: true, Limit: trafficShown})
+		page, err := r.Tables.For(kind).List(query.Request{Filters: filters, Order: query.OrderCreated, Descending: true, Limit: maxTrafficLines})
 		if err != nil {
 			return all, err
 		}

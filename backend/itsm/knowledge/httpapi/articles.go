@@ -15,10 +15,10 @@ type ArticleView struct {
 	api.RecordView
 	HTML      string            `json:"html"`
 	Next      []api.Step        `json:"next"`
-	Helped    int               `json:"helped" doc:"tickets that were done with it"`
-	ReviewDue bool              `json:"reviewDue" doc:"somebody has to see whether it is still right"`
-	Remarks   []RemarkView      `json:"remarks" doc:"what readers said of it, the earliest first"`
-	Approval  *api.ApprovalView `json:"approval,omitempty" doc:"who has to agree, and how it stands"`
+	Helped    int               `json:"helped" doc:"the number of tickets resolved with it"`
+	ReviewDue bool              `json:"reviewDue" doc:"the article is due for review"`
+	Remarks   []RemarkView      `json:"remarks" doc:"reader feedback, oldest first"`
+	Approval  *api.ApprovalView `json:"approval,omitempty" doc:"the approvers and their votes"`
 }
 
 func (s routes) registerArticles(router huma.API) {
@@ -35,9 +35,9 @@ func (s routes) getArticle(ctx context.Context, in *api.ByID) (*api.Body[Article
 	if err != nil {
 		return nil, err
 	}
-	helped, err := helped(v, state)
+	helped, err := countHelpedTickets(v, state)
 	return api.Respond(ArticleView{
 		RecordView: v.RecordView(state), HTML: v.RenderMarkdown(state.Shown("body").AsText()), Next: v.StepViews(state.Kind, steps),
-		Helped: helped, ReviewDue: knowledge.ReviewDue(state, v.Now().In(v.Zone())), Remarks: remarks(v, state), Approval: v.ApprovalView(state),
+		Helped: helped, ReviewDue: knowledge.ReviewDue(state, v.Now().In(v.Zone())), Remarks: feedbackViews(v, state), Approval: v.ApprovalView(state),
 	}, err)
 }

@@ -15,7 +15,7 @@ import (
 	"holdfast/backend/itsm/knowledge"
 )
 
-// RemarkView is what a reader said of an article.
+// ArticleFeedback is a reader's feedback on an article.
 type RemarkView struct {
 	Item     string    `json:"item"`
 	Text     string    `json:"text"`
@@ -23,28 +23,28 @@ type RemarkView struct {
 	By       *api.Ref  `json:"by"`
 	At       time.Time `json:"at"`
 	Answered bool      `json:"answered"`
-	Answer   string    `json:"answer,omitempty" doc:"what was said to it"`
+	Answer   string    `json:"answer,omitempty" doc:"the reply to the feedback"`
 	Answerer *api.Ref  `json:"answerer,omitempty"`
 }
 
-// WaitingArticle is an article that waits for its owner.
+// ArticleToReview is an article that is due for review or has unanswered feedback.
 type WaitingArticle struct {
 	Article   api.Ref      `json:"article"`
 	ReviewOn  *time.Time   `json:"reviewOn,omitempty" doc:"since when its review is due"`
-	Remarks   []RemarkView `json:"remarks" doc:"those that nobody has answered"`
+	Remarks   []RemarkView `json:"remarks" doc:"unanswered feedback"`
 	ChangedAt time.Time    `json:"changedAt"`
 }
 
-// WaitingArticles are those that wait for you.
+// ArticlesToReview lists the user's articles that need attention.
 type WaitingArticles struct {
 	Articles []WaitingArticle `json:"articles"`
 }
 
 func (s routes) registerFeedback(router huma.API) {
-	api.Handle(router, http.MethodGet, "/articles/waiting", "waiting-articles", "Your articles whose review is due or that readers said something of", s.waitingArticles)
+	api.Handle(router, http.MethodGet, "/articles/waiting", "waiting-articles", "Your articles whose review is due or that readers said something of", s.listArticlesToReview)
 }
 
-func (s routes) waitingArticles(_ context.Context, _ *api.None) (*api.Body[WaitingArticles], error) {
+func (s routes) listArticlesToReview(_ context.Context, _ *api.None) (*api.Body[WaitingArticles], error) {
 	v, err := s.Services("api.waitingArticles")
 	if err != nil {
 		return nil, err
@@ -64,7 +64,7 @@ func (s routes) waitingArticles(_ context.Context, _ *api.None) (*api.Body[Waiti
 			on := state.Shown(knowledge.FieldReviewOn).AsInstant().Time()
 			one.ReviewOn = &on
 		}
-		one.Remarks = slices.DeleteFunc(remarks(v, state), func(r RemarkView) bool { return r.Answered })
+		one.Remarks = slices.DeleteFunc(feedbackViews(v, state), func(r RemarkView) bool { return r.Answered })
 		list.Articles = append(list.Articles, one)
 	}
 	slices.SortFunc(list.Articles, func(a, b WaitingArticle) int {
@@ -73,7 +73,7 @@ func (s routes) waitingArticles(_ context.Context, _ *api.None) (*api.Body[Waiti
 	return api.Respond(list, nil)
 }
 
-func remarks(v *api.Services, article *record.State) []RemarkView {
+func feedbackViews(v *api.Services, article *record.State) []RemarkView {
 	views := []RemarkView{}
 	for _, remark := range knowledge.Remarks(article) {
 		view := RemarkView{

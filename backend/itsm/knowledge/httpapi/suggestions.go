@@ -17,29 +17,29 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-type fittingInput struct {
-	Text  string `query:"text" required:"true" doc:"what is being written about"`
+type suggestionsInput struct {
+	Text  string `query:"text" required:"true" doc:"the text for which to suggest articles"`
 	Limit int    `query:"limit" default:"3" minimum:"1" maximum:"20"`
 }
 
-// FittingArticle is a published article that may help with what somebody writes about.
+// SuggestedArticle is a published article that matches a text.
 type FittingArticle struct {
 	Article api.LinkedView `json:"article"`
 	Text    string         `json:"text" doc:"Markdown"`
-	Helped  int            `json:"helped" doc:"tickets that were done with it"`
+	Helped  int            `json:"helped" doc:"the number of tickets resolved with it"`
 }
 
-// FittingArticles are those, the likeliest first.
+// SuggestedArticles lists suggestions, best match first.
 type FittingArticles struct {
 	Articles []FittingArticle `json:"articles"`
 }
 
 func (s routes) registerSuggestions(router huma.API) {
-	api.Handle(router, http.MethodGet, "/articles/fitting", "fitting-articles", "Published articles that may help with a text", s.fittingArticles)
+	api.Handle(router, http.MethodGet, "/articles/fitting", "fitting-articles", "Published articles that may help with a text", s.suggestArticles)
 }
 
-// helped counts the tickets that were done with an article. It may explain a problem, too, which helped nobody yet.
-func helped(v *api.Services, article *record.State) (count int, err error) {
+// countHelpedTickets counts the tickets that are linked as explained by an article. Linked problems do not count.
+func countHelpedTickets(v *api.Services, article *record.State) (count int, err error) {
 	links, err := v.Desk.Links(article)
 	for _, one := range links {
 		if of := v.Ref(one.To); one.As == link.Explains && of != nil && ticket.Is(of.Kind) {
@@ -50,21 +50,21 @@ func helped(v *api.Services, article *record.State) (count int, err error) {
 }
 
 const (
-	fittingWords = 8  // of a text are looked for
-	fittingFound = 50 // articles of each are weighed
+	maxSearchWords = 8  // words of the text that are searched for
+	maxHitsPerWord = 50 // articles scored for each word
 )
 
-// fittingArticles weighs articles by how many words of the text they have; a word that only few have counts for more.
-func (s routes) fittingArticles(ctx context.Context, in *fittingInput) (*api.Body[FittingArticles], error) {
+// suggestArticles scores articles by how many words of the text they contain. Rare words count for more.
+func (s routes) suggestArticles(ctx context.Context, in *suggestionsInput) (*api.Body[FittingArticles], error) {
 	v, err := s.Services("api.fittingArticles")
 	if err != nil {
 		return nil, err
 	}
 	words := problem.Words(in.Text)
-	asked := min(len(words), fittingWords)
+	asked := min(len(words), maxSearchWords)
 	weights, matches := map[record.ID]float64{}, map[record.ID]int{}
 	for _, word := range words[:asked] {
-		hits, err := v.Search.Search(ctx, search.Request{Text: `"` + word + `"`, Kinds: []string{knowledge.Article}, Limit: fittingFound})
+		hits, err := v.Search.Search(ctx, search.Request{Text: `"` + word + `"`, Kinds: []string{knowledge.Article}, Limit: maxHitsPerWord})
 		if err != nil {
 			return nil, err
 		}
@@ -87,9 +87,9 @@ func (s routes) fittingArticles(ctx context.Context, in *fittingInput) (*api.Bod
 		if len(list.Articles) == in.Limit {
 			break
 		}
-		// A few words in passing tell nothing, unless the article is about one of them.
-		about := matches[id] > 1 && matches[id]*3 > asked || len(problem.Common(words, problem.Words(row.Title))) > 0
-		if !there || !about || !slices.Equal(table.Values(&row, knowledge.FieldStatus), []string{knowledge.Published}) {
+		// A few incidental matches mean nothing, unless one of them is in the title.
+		relevant := matches[id] > 1 && matches[id]*3 > asked || len(problem.Common(words, problem.Words(row.Title))) > 0
+		if !there || !relevant || !slices.Equal(table.Values(&row, knowledge.FieldStatus), []string{knowledge.Published}) {
 			continue
 		}
 		state, err := v.Store.View(id)
@@ -99,7 +99,7 @@ func (s routes) fittingArticles(ctx context.Context, in *fittingInput) (*api.Bod
 		if state == nil || state.Archived {
 			continue
 		}
-		helped, err := helped(v, state)
+		helped, err := countHelpedTickets(v, state)
 		if err != nil {
 			return nil, err
 		}

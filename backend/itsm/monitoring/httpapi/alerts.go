@@ -17,21 +17,21 @@ import (
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
-// SourceToken is what a monitoring tool is given.
+// SourceToken holds the URL path and token with which a monitoring tool posts alerts.
 type SourceToken struct {
-	Path  string `json:"path" doc:"to post to, on the gateway of any node"`
-	Token string `json:"token" doc:"it is shown this once; the one before is void once this is agreed"`
+	Path  string `json:"path" doc:"the path to post to, on the gateway of any node"`
+	Token string `json:"token" doc:"shown only once; the previous token stops working when this one is committed"`
 }
 
-// IncidentAlerts are the alerts behind an incident.
+// IncidentAlerts lists the alerts that belong to an incident.
 type IncidentAlerts struct {
 	Firing   int         `json:"firing"`
 	Cleared  int         `json:"cleared"`
 	Unlisted int         `json:"unlisted" doc:"how many more the tool left out"`
-	Alerts   []AlertView `json:"alerts" doc:"at most 20: firing ones first, then the gravest"`
+	Alerts   []AlertView `json:"alerts" doc:"at most 20: firing ones first, then by severity"`
 }
 
-// AlertView is one of them.
+// AlertView is one alert of an incident.
 type AlertView struct {
 	Alert    api.LinkedView `json:"alert"`
 	Severity string         `json:"severity" doc:"in words"`
@@ -40,28 +40,28 @@ type AlertView struct {
 	End      time.Time      `json:"end,omitzero"`
 }
 
-const alertsShown = 20
+const maxAlertsShown = 20
 
 func (s routes) registerAlerts(router huma.API) {
-	api.Handle(router, http.MethodPost, "/alert-sources/{id}/token", "make-source-token", "Make a new token for a source of alerts", api.WithReading(s.Server, sourceToken))
-	api.Handle(router, http.MethodGet, "/tickets/{id}/alerts", "incident-alerts", "The alerts behind an incident", api.WithReading(s.Server, incidentAlerts))
+	api.Handle(router, http.MethodPost, "/alert-sources/{id}/token", "make-source-token", "Make a new token for a source of alerts", api.WithReading(s.Server, createSourceToken))
+	api.Handle(router, http.MethodGet, "/tickets/{id}/alerts", "incident-alerts", "The alerts behind an incident", api.WithReading(s.Server, listIncidentAlerts))
 }
 
-func sourceToken(ctx context.Context, r *api.Reading, in *api.ByID) (SourceToken, error) {
+func createSourceToken(ctx context.Context, r *api.Reading, in *api.ByID) (SourceToken, error) {
 	source, err := r.Find(ctx, alert.KindSource, in.ID)
 	if err != nil {
 		return SourceToken{}, err
 	}
-	made := SourceToken{Path: alert.IntakePath + source.ID.String(), Token: "HA1-" + rand.Text()}
-	mutations := []record.Mutation{source.Setting(alert.FieldToken, alert.TokenValue(made.Token))}
+	token := SourceToken{Path: alert.IntakePath + source.ID.String(), Token: "HA1-" + rand.Text()}
+	mutations := []record.Mutation{source.Setting(alert.FieldToken, alert.TokenValue(token.Token))}
 	if until := source.Time(alert.FieldTokenUntil); !until.IsZero() && until.Before(r.AsOf) {
 		mutations = append(mutations, source.Setting(alert.FieldTokenUntil, nil))
 	}
 	_, err = r.Desk.Change(ctx, r.Actor, desk.Intent{Record: source.ID, Mutations: mutations})
-	return made, err
+	return token, err
 }
 
-func incidentAlerts(ctx context.Context, r *api.Reading, in *api.ByID) (IncidentAlerts, error) {
+func listIncidentAlerts(ctx context.Context, r *api.Reading, in *api.ByID) (IncidentAlerts, error) {
 	view := IncidentAlerts{Alerts: []AlertView{}}
 	incident, err := r.Find(ctx, ticket.Incident, in.ID)
 	if err != nil {
@@ -77,12 +77,12 @@ func incidentAlerts(ctx context.Context, r *api.Reading, in *api.ByID) (Incident
 	return view, err
 }
 
-// addAlerts shows those with a status as far as there is room, and counts them all.
+// addAlerts adds the alerts with a status to view, up to maxAlertsShown, and returns their total count.
 func addAlerts(r *api.Reading, view *IncidentAlerts, incidents []string, status string) (count int) {
 	for _, severity := range alert.Severities() {
 		ids := r.Tables.For(alert.Kind).Having(map[string][]string{alert.FieldIncident: incidents, trait.FieldStatus: {status}, alert.FieldSeverity: {severity.Key}})
 		count += len(ids)
-		for _, id := range ids[:min(len(ids), alertsShown-len(view.Alerts))] {
+		for _, id := range ids[:min(len(ids), maxAlertsShown-len(view.Alerts))] {
 			if one := r.Shelf.One(id); one != nil {
 				view.Unlisted = max(view.Unlisted, int(one.Shown(alert.FieldUnlisted).AsInteger()))
 				view.Alerts = append(view.Alerts, AlertView{

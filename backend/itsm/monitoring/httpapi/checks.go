@@ -14,47 +14,47 @@ import (
 	"holdfast/backend/itsm/monitoring/check"
 )
 
-// CheckBoard are all checks, those that fail first.
+// CheckBoard lists all availability checks, failing ones first.
 type CheckBoard struct {
 	Checks []CheckView `json:"checks"`
 }
 
-// CheckView is a check with what was seen from each site that this device shares.
+// CheckView is a check with its results from each site that this device syncs.
 type CheckView struct {
 	Check  api.Ref    `json:"check"`
 	Target string     `json:"target"`
 	Sites  []SiteLook `json:"sites"`
 }
 
-// SiteLook is the newest that a node of a site has told.
+// SiteCheckResult is the latest result of a check from one site.
 type SiteLook struct {
 	Site        string    `json:"site"`
-	Outcome     string    `json:"outcome" enum:"passed,failed,unknown,stale" doc:"stale: nothing was heard for two hours"`
+	Outcome     string    `json:"outcome" enum:"passed,failed,unknown,stale" doc:"stale: no result for two hours"`
 	Why         string    `json:"why"`
 	At          time.Time `json:"at"`
 	Took        int64     `json:"took" doc:"in milliseconds"`
-	Certificate time.Time `json:"certificate,omitzero" doc:"when it runs out"`
-	Hours       []int     `json:"hours" doc:"the last 24: milliseconds of the slowest look, -1 where one failed, 0 where none is known"`
+	Certificate time.Time `json:"certificate,omitzero" doc:"when the certificate expires"`
+	Hours       []int     `json:"hours" doc:"the last 24 hours: the slowest response in milliseconds, -1 if a probe failed, 0 without data"`
 }
 
 func (s routes) registerChecks(router huma.API) {
-	api.Handle(router, http.MethodGet, "/checks", "check-board", "What the nodes have found", api.WithReading(s.Server, checkBoard))
+	api.Handle(router, http.MethodGet, "/checks", "check-board", "What the nodes have found", api.WithReading(s.Server, getCheckBoard))
 }
 
-func checkBoard(_ context.Context, r *api.Reading, _ *api.None) (CheckBoard, error) {
-	troubled, well := []CheckView{}, []CheckView{}
+func getCheckBoard(_ context.Context, r *api.Reading, _ *api.None) (CheckBoard, error) {
+	failing, passing := []CheckView{}, []CheckView{}
 	for _, state := range r.Shelf.All(check.Kind, nil) {
-		view := CheckView{Check: *r.Ref(state.ID), Target: check.Of(state).Target, Sites: siteLooks(r, state)}
-		if slices.ContainsFunc(view.Sites, func(look SiteLook) bool { return look.Outcome != check.Passed }) {
-			troubled = append(troubled, view)
+		view := CheckView{Check: *r.Ref(state.ID), Target: check.Of(state).Target, Sites: siteResults(r, state)}
+		if slices.ContainsFunc(view.Sites, func(result SiteLook) bool { return result.Outcome != check.Passed }) {
+			failing = append(failing, view)
 		} else {
-			well = append(well, view)
+			passing = append(passing, view)
 		}
 	}
-	return CheckBoard{Checks: append(troubled, well...)}, nil
+	return CheckBoard{Checks: append(failing, passing...)}, nil
 }
 
-func siteLooks(r *api.Reading, of *record.State) []SiteLook {
+func siteResults(r *api.Reading, of *record.State) []SiteLook {
 	newest := map[string]check.History{}
 	for _, state := range r.Shelf.Naming(check.KindHistory, check.FieldCheck, of.ID) {
 		site, history := state.Space.Site(), check.HistoryOf(state)
@@ -62,16 +62,16 @@ func siteLooks(r *api.Reading, of *record.State) []SiteLook {
 			newest[site] = history
 		}
 	}
-	looks := []SiteLook{}
+	results := []SiteLook{}
 	for _, site := range slices.Sorted(maps.Keys(newest)) {
 		history := newest[site]
 		last, hours := history.Last, history.HoursUntil(r.AsOf)
 		if r.AsOf.Sub(last.At) > 2*check.TellEvery {
 			last.Outcome = "stale"
 		}
-		looks = append(looks, SiteLook{
+		results = append(results, SiteLook{
 			Site: site, Outcome: last.Outcome, Why: last.Why, At: last.At, Took: last.Took.Milliseconds(), Certificate: last.Certificate, Hours: hours[:],
 		})
 	}
-	return looks
+	return results
 }

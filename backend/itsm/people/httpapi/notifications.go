@@ -18,44 +18,44 @@ import (
 	"holdfast/backend/itsm/people/rota"
 )
 
-// Notifications are what the person of this device is to hear of.
+// Notifications holds the user's recent notifications and their preferences.
 type Notifications struct {
 	Wishes notification.Wishes `json:"wishes"`
-	Quiet  bool                `json:"quiet" doc:"their quiet hours last"`
-	Email  string              `json:"email" doc:"where their mail goes; empty: nowhere"`
-	News   []Notification      `json:"news" doc:"of the last day, newest first, one for each record; without clocks, which /clock-notices has"`
+	Quiet  bool                `json:"quiet" doc:"the user's quiet hours are in effect"`
+	Email  string              `json:"email" doc:"the user's email address; empty if there is none"`
+	News   []Notification      `json:"news" doc:"notifications of the last day, newest first, one per record; SLA notices are at /clock-notices"`
 }
 
-// Notification is the newest that one record has to tell.
+// Notification is the newest notification about one record.
 type Notification struct {
-	ID       string    `json:"id" doc:"stays the same, so that nobody is told twice"`
+	ID       string    `json:"id" doc:"a stable id, so that clients do not notify twice"`
 	Record   api.Ref   `json:"record"`
 	Occasion string    `json:"occasion" enum:"assigned,reply,mention,approval,call_out,shifts"`
 	By       string    `json:"by"`
 	At       time.Time `json:"at"`
 }
 
-const newsTime = 24 * time.Hour
+const maxNotificationAge = 24 * time.Hour
 
-// newsRecordsMax bounds how many records are searched for notifications, the most recently edited first.
-const newsRecordsMax = 100
+// maxRecordsScanned bounds how many records are searched for notifications, the most recently edited first.
+const maxRecordsScanned = 100
 
 func (s routes) registerNotifications(router huma.API) {
-	api.Handle(router, http.MethodGet, "/notifications", "list-notifications", "What you are to hear of, and how you want to", api.WithReading(s.Server, notifications))
-	api.Handle(router, http.MethodPut, "/notifications/wishes", "set-wishes", "Say how you want to hear of things", api.WithReading(s.Server, setWishes))
+	api.Handle(router, http.MethodGet, "/notifications", "list-notifications", "What you are to hear of, and how you want to", api.WithReading(s.Server, listNotifications))
+	api.Handle(router, http.MethodPut, "/notifications/wishes", "set-wishes", "Say how you want to hear of things", api.WithReading(s.Server, putPreferences))
 }
 
-func notifications(_ context.Context, r *api.Reading, _ *api.None) (Notifications, error) {
+func listNotifications(_ context.Context, r *api.Reading, _ *api.None) (Notifications, error) {
 	me := r.Shelf.One(r.Actor.Person)
 	all := Notifications{Wishes: notification.WishesOf(me), Email: identity.Address(me), News: []Notification{}}
 	all.Quiet = all.Wishes.Holds(notification.Reply, r.AsOf)
-	for _, row := range touchingMe(r) {
+	for _, row := range recentRowsForActor(r) {
 		state := r.Shelf.One(row.ID)
 		if state == nil {
 			continue
 		}
 		for _, one := range slices.Backward(notification.On(state, r.Desk.PhaseOf(state))) {
-			if one.Person == r.Actor.Person && one.On == 0 && r.AsOf.Sub(one.At.Time()) < newsTime && one.Occasion != notification.Clock && !notification.ForCaller(one.Occasion) {
+			if one.Person == r.Actor.Person && one.On == 0 && r.AsOf.Sub(one.At.Time()) < maxNotificationAge && one.Occasion != notification.Clock && !notification.ForCaller(one.Occasion) {
 				by := r.Desk.NameOf(one.Author)
 				all.News = append(all.News, Notification{one.Key(), *r.Ref(state.ID), one.Category(), by, one.At.Time()})
 				break
@@ -65,16 +65,16 @@ func notifications(_ context.Context, r *api.Reading, _ *api.None) (Notification
 	return all, nil
 }
 
-// touchingMe gives the records that name this person and have changed lately, newest first.
-func touchingMe(r *api.Reading) (rows []query.Row) {
+// recentRowsForActor returns the recently edited records that refer to the actor, and all rotas, newest first.
+func recentRowsForActor(r *api.Reading) (rows []query.Row) {
 	for _, field := range []string{trait.FieldAssignee, trait.FieldWatchers, trait.FieldMentioned, trait.FieldDeciders} {
 		for _, id := range r.Tables.Naming(field, r.Actor.Person) {
-			if row, listed := r.Tables.Row(id); listed && r.AsOf.Sub(row.Changed.Time()) < newsTime {
+			if row, listed := r.Tables.Row(id); listed && r.AsOf.Sub(row.Changed.Time()) < maxNotificationAge {
 				rows = append(rows, row)
 			}
 		}
 	}
-	for _, id := range r.Tables.For(rota.Kind).Having(nil) { // also those that somebody has just left
+	for _, id := range r.Tables.For(rota.Kind).Having(nil) { // including rotas that the actor has just left
 		if row, listed := r.Tables.Row(id); listed {
 			rows = append(rows, row)
 		}
@@ -83,10 +83,10 @@ func touchingMe(r *api.Reading) (rows []query.Row) {
 		return cmp.Or(cmp.Compare(b.Changed, a.Changed), bytes.Compare(a.ID[:], b.ID[:]))
 	})
 	rows = slices.CompactFunc(rows, func(a, b query.Row) bool { return a.ID == b.ID })
-	return rows[:min(len(rows), newsRecordsMax)]
+	return rows[:min(len(rows), maxRecordsScanned)]
 }
 
-func setWishes(ctx context.Context, r *api.Reading, in *api.Body[notification.Wishes]) (notification.Wishes, error) {
+func putPreferences(ctx context.Context, r *api.Reading, in *api.Body[notification.Wishes]) (notification.Wishes, error) {
 	me, missing := r.Find(ctx, identity.Person, r.Actor.Person.String())
 	_, err := r.ZoneByName(in.Body.Zone)
 	if err = cmp.Or(missing, err); err == nil {

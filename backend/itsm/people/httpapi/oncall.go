@@ -25,15 +25,15 @@ import (
 // OnCall says who is on call in the coming four weeks.
 type OnCall struct {
 	Rotas    []RotaView  `json:"rotas"`
-	Gaps     []ShiftView `json:"gaps" doc:"in which no rota has anybody"`
-	Overlaps []ShiftView `json:"overlaps" doc:"in which several have"`
+	Gaps     []ShiftView `json:"gaps" doc:"periods in which nobody is on call"`
+	Overlaps []ShiftView `json:"overlaps" doc:"periods in which several rotas have somebody on call"`
 }
 
 // RotaView is one rota.
 type RotaView struct {
 	Rota   api.LinkedView `json:"rota"`
-	Zone   string         `json:"zone" doc:"the one that counts: UTC where the rota's own is unknown"`
-	Chain  []api.Ref      `json:"chain" doc:"who would be called now, one after the other"`
+	Zone   string         `json:"zone" doc:"the effective time zone; UTC if the rota's is unknown"`
+	Chain  []api.Ref      `json:"chain" doc:"the current escalation order"`
 	Shifts []ShiftView    `json:"shifts"`
 
 	Members   []api.Ref  `json:"members" doc:"the active ones in their order, as last edited"`
@@ -47,7 +47,7 @@ type ShiftView struct {
 	End    time.Time `json:"end"`
 }
 
-// OnCallCalendarPath gives all shifts as iCalendar.
+// OnCallCalendarPath is the path of the iCalendar feed of all shifts.
 const OnCallCalendarPath = "/on-call.ics"
 
 type rotationOrderInput struct {
@@ -58,13 +58,13 @@ type rotationOrderInput struct {
 }
 
 func (s routes) registerOnCall(router huma.API) {
-	api.Handle(router, http.MethodGet, "/on-call", "on-call", "Who is on call", api.WithReading(s.Server, onCall))
+	api.Handle(router, http.MethodGet, "/on-call", "on-call", "Who is on call", api.WithReading(s.Server, getOnCall))
 	api.Handle(router, http.MethodPut, "/on-call/{id}/order", "set-rota-order", "Set the order in which a rota's members take turns",
 		api.WithReading(s.Server, setRotationOrder))
 	api.HandleDownload(router, OnCallCalendarPath, "on-call-calendar", "Shifts from a month ago to half a year ahead", "text/calendar", api.WithDocument(s.Server, onCallCalendar))
 }
 
-func onCall(_ context.Context, r *api.Reading, _ *api.None) (OnCall, error) {
+func getOnCall(_ context.Context, r *api.Reading, _ *api.None) (OnCall, error) {
 	return onCallBetween(r, r.AsOf, r.AsOf.AddDate(0, 0, 28)), nil
 }
 
@@ -72,8 +72,8 @@ func onCallBetween(r *api.Reading, from, to time.Time) OnCall {
 	view := OnCall{Rotas: []RotaView{}}
 	var all []rota.Shift
 	for _, state := range r.Shelf.All(rota.Kind, nil) {
-		turns := peopleservice.RotaOf(r.Shelf, state, r.AsOf)
-		latest := turns.Latest()
+		rotation := peopleservice.RotaOf(r.Shelf, state, r.AsOf)
+		latest := rotation.Latest()
 		one := RotaView{Rota: r.LinkedView(state.ID), Zone: latest.First.Location().String(), Chain: []api.Ref{}, Shifts: []ShiftView{}, Members: []api.Ref{}}
 		for _, person := range latest.Members {
 			one.Members = append(one.Members, *r.Ref(person))
@@ -81,16 +81,16 @@ func onCallBetween(r *api.Reading, from, to time.Time) OnCall {
 		if latest.From.After(r.AsOf) {
 			one.ChangesAt = &latest.From
 		}
-		for _, person := range turns.Chain(r.AsOf) {
+		for _, person := range rotation.Chain(r.AsOf) {
 			one.Chain = append(one.Chain, *r.Ref(person))
 		}
-		for _, shift := range turns.Shifts(from, to) {
+		for _, shift := range rotation.Shifts(from, to) {
 			all, one.Shifts = append(all, shift), append(one.Shifts, ShiftView{r.Ref(shift.Person), shift.From, shift.To})
 		}
 		view.Rotas = append(view.Rotas, one)
 	}
 	nobody, several := rota.Coverage(all, from, to)
-	view.Gaps, view.Overlaps = nobodysShifts(nobody), nobodysShifts(several)
+	view.Gaps, view.Overlaps = spanViews(nobody), spanViews(several)
 	return view
 }
 
@@ -124,7 +124,7 @@ func describeRotationOrder(v *api.Services, field string, value record.Value) (s
 	return strings.Join(names, ", "), true
 }
 
-func nobodysShifts(spans []sla.Span) []ShiftView {
+func spanViews(spans []sla.Span) []ShiftView {
 	views := []ShiftView{}
 	for _, span := range spans {
 		views = append(views, ShiftView{Start: span.From, End: span.To})

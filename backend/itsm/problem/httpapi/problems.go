@@ -23,17 +23,17 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// Candidate is a group of incidents that are so alike that one problem is likely behind them.
+// ProblemCandidate is a group of similar incidents that probably have the same cause.
 type Candidate struct {
 	Incidents []api.LinkedView `json:"incidents" doc:"oldest first"`
 	Service   *api.Ref         `json:"service"`
-	Words     []string         `json:"words" doc:"what all their titles say"`
+	Words     []string         `json:"words" doc:"the words that all their titles have in common"`
 	From      time.Time        `json:"from"`
 	To        time.Time        `json:"to"`
 	Reason    string           `json:"reason" doc:"why they are shown, in one sentence"`
 }
 
-// CandidateList are the groups, the largest first.
+// ProblemCandidates lists the groups, largest first.
 type CandidateList struct {
 	Candidates []Candidate `json:"candidates"`
 }
@@ -44,28 +44,28 @@ type KnownError struct {
 	Workaround string         `json:"workaround" doc:"HTML, sanitised"`
 	Text       string         `json:"text" doc:"the workaround as it was written"`
 	Service    *api.Ref       `json:"service"`
-	Likeness   float64        `json:"likeness" doc:"0 to 1: how much its title and symptoms have in common with the text"`
+	Likeness   float64        `json:"likeness" doc:"the similarity of its title and symptoms to the text, from 0 to 1"`
 }
 
-// KnownErrorList are known errors, the most alike first.
+// KnownErrorList lists known errors, best match first.
 type KnownErrorList struct {
 	Errors []KnownError `json:"errors"`
 }
 
-// Told says how many callers were told something.
+// WorkaroundSent says how many requesters received a workaround.
 type Told struct {
 	Told int `json:"told"`
 }
 
-// WorkaroundView is what the callers of a problem's open incidents would be told.
+// WorkaroundView previews the workaround for the requesters of a problem's open incidents.
 type WorkaroundView struct {
-	HTML string               `json:"html" doc:"the workaround as they read it, sanitised; empty while nobody has written it down"`
-	To   []api.WorkaroundGoes `json:"to" doc:"those who have not been told yet"`
-	Told int                  `json:"told" doc:"how many have been told the very same"`
+	HTML string               `json:"html" doc:"the rendered workaround, sanitised; empty if there is none"`
+	To   []api.WorkaroundGoes `json:"to" doc:"incidents whose requesters have not received it yet"`
+	Told int                  `json:"told" doc:"the number of requesters who have already received this text"`
 }
 
 type knownErrorsInput struct {
-	Text    string `query:"text" doc:"what is being typed; without one all of the service are given"`
+	Text    string `query:"text" doc:"the text to match; without it, all known errors of the service are returned"`
 	Service string `query:"service" doc:"the id of a service: only its known errors, and those of no service"`
 	Limit   int    `query:"limit" default:"5" minimum:"1" maximum:"100"`
 }
@@ -73,23 +73,23 @@ type knownErrorsInput struct {
 type workaroundInput struct {
 	api.ByID
 	Body struct {
-		Text      string   `json:"text,omitempty" doc:"what to say; the problem's workaround when left out"`
-		Incidents []string `json:"incidents,omitempty" doc:"ids: only their callers are told; those of all open incidents when left out"`
+		Text      string   `json:"text,omitempty" doc:"the message; defaults to the problem's workaround"`
+		Incidents []string `json:"incidents,omitempty" doc:"the ids of the incidents to notify; defaults to all open ones"`
 	}
 }
 
 type behindInput struct {
 	Body struct {
 		Incidents []string       `json:"incidents" minItems:"1" doc:"ids"`
-		Fields    map[string]any `json:"fields,omitempty" doc:"of the problem; title and service are those of the first incident when left out"`
+		Fields    map[string]any `json:"fields,omitempty" doc:"the problem's fields; title and service default to those of the first incident"`
 	}
 }
 
 func (s routes) registerProblems(router huma.API) {
-	api.Handle(router, http.MethodGet, "/problems/candidates", "problem-candidates", "Similar incidents behind which a problem is likely", s.candidates)
-	api.Handle(router, http.MethodGet, "/problems/known-errors", "known-errors", "Problems with a workaround, by service and by what is being typed", s.knownErrors)
-	api.Handle(router, http.MethodPost, "/problems/behind", "make-problem", "Make a problem of incidents and link them with it", s.makeProblem)
-	api.Handle(router, http.MethodGet, "/problems/{id}/workaround", "see-workaround", "Whom a problem's workaround would reach, and how it reads", s.seeWorkaround)
+	api.Handle(router, http.MethodGet, "/problems/candidates", "problem-candidates", "Similar incidents behind which a problem is likely", s.listCandidates)
+	api.Handle(router, http.MethodGet, "/problems/known-errors", "known-errors", "Problems with a workaround, by service and by what is being typed", s.listKnownErrors)
+	api.Handle(router, http.MethodPost, "/problems/behind", "make-problem", "Make a problem of incidents and link them with it", s.createProblem)
+	api.Handle(router, http.MethodGet, "/problems/{id}/workaround", "see-workaround", "Whom a problem's workaround would reach, and how it reads", s.previewWorkaround)
 	api.Handle(
 		router,
 		http.MethodPost,
@@ -100,33 +100,33 @@ func (s routes) registerProblems(router huma.API) {
 	)
 }
 
-// How far back incidents are looked at, and how many at most, the newest first.
+// Candidates are found among the newest incidents, up to this age in days and this count.
 const (
-	candidateDays    = 14
-	candidateReports = 2000
+	candidateDays         = 14
+	maxCandidateIncidents = 2000
 )
 
-func (s routes) candidates(_ context.Context, _ *api.None) (*api.Body[CandidateList], error) {
+func (s routes) listCandidates(_ context.Context, _ *api.None) (*api.Body[CandidateList], error) {
 	v, err := s.Services("api.candidates")
 	if err != nil {
 		return nil, err
 	}
-	reports, err := recentReports(v, v.Now().AddDate(0, 0, -candidateDays))
+	reports, err := recentUnexplainedIncidents(v, v.Now().AddDate(0, 0, -candidateDays))
 	if err != nil {
 		return nil, err
 	}
 	list := CandidateList{Candidates: []Candidate{}}
 	for _, group := range problem.Groups(reports) {
-		list.Candidates = append(list.Candidates, candidate(v, group))
+		list.Candidates = append(list.Candidates, candidateView(v, group))
 	}
 	return api.Respond(list, nil)
 }
 
-// recentReports gives the incidents since an instant that no problem is known to have caused.
-func recentReports(v *api.Services, since time.Time) ([]problem.Report, error) {
+// recentUnexplainedIncidents returns the incidents created since a time that have no linked cause.
+func recentUnexplainedIncidents(v *api.Services, since time.Time) ([]problem.Report, error) {
 	table := v.Tables.For(ticket.Incident)
 	var reports []problem.Report
-	for offset := 0; len(reports) < candidateReports; offset += limit.PageRowsMax {
+	for offset := 0; len(reports) < maxCandidateIncidents; offset += limit.PageRowsMax {
 		page, err := table.List(query.Request{
 			Filters: map[string][]string{
 				query.FacetKind: {ticket.Incident},
@@ -140,14 +140,14 @@ func recentReports(v *api.Services, since time.Time) ([]problem.Report, error) {
 			if row.Created.Time().Before(since) {
 				return reports, nil
 			}
-			if caused, err := caused(v, table, row); err != nil || caused {
+			if caused, err := hasKnownCause(v, table, row); err != nil || caused {
 				if err != nil {
 					return nil, err
 				}
 				continue
 			}
 			if row.Title == record.Removed {
-				continue // all that were removed would say the same
+				continue // erased titles would all match each other
 			}
 			report := problem.Report{ID: row.ID, Title: row.Title, At: row.Created.Time()}
 			if keys := table.Values(row, trait.FieldService); len(keys) > 0 {
@@ -162,8 +162,8 @@ func recentReports(v *api.Services, since time.Time) ([]problem.Report, error) {
 	return reports, nil
 }
 
-// caused reports whether a problem is known to be behind an incident.
-func caused(v *api.Services, table *query.Table, row *query.Row) (bool, error) {
+// hasKnownCause reports whether an incident has a "caused by" link.
+func hasKnownCause(v *api.Services, table *query.Table, row *query.Row) (bool, error) {
 	if len(table.Values(row, record.FieldLinks)) == 0 && len(v.Tables.Pointing(row.ID)) == 0 {
 		return false, nil
 	}
@@ -180,7 +180,7 @@ func caused(v *api.Services, table *query.Table, row *query.Row) (bool, error) {
 	return false, err
 }
 
-func candidate(v *api.Services, group []problem.Report) Candidate {
+func candidateView(v *api.Services, group []problem.Report) Candidate {
 	first, last := group[0], group[len(group)-1]
 	view := Candidate{Incidents: []api.LinkedView{}, Service: v.Ref(first.Service), From: first.At, To: last.At, Words: problem.Words(first.Title)}
 	for _, report := range group {
@@ -199,7 +199,7 @@ func candidate(v *api.Services, group []problem.Report) Candidate {
 	return view
 }
 
-func (s routes) knownErrors(_ context.Context, in *knownErrorsInput) (*api.Body[KnownErrorList], error) {
+func (s routes) listKnownErrors(_ context.Context, in *knownErrorsInput) (*api.Body[KnownErrorList], error) {
 	v, err := s.Services("api.knownErrors")
 	if err != nil {
 		return nil, err
@@ -218,18 +218,18 @@ func (s routes) knownErrors(_ context.Context, in *knownErrorsInput) (*api.Body[
 		service := state.Shown(problem.FieldService).AsRef()
 		ofService := in.Service != "" && service.String() == in.Service
 		title := problem.Words(state.Shown("title").AsText())
-		likeness := problem.Likeness(wanted, title)
-		if len(problem.Common(title, wanted)) > 1 { // a sentence of a reply says much else besides
-			likeness = max(likeness, problem.Covered(title, wanted))
+		similarity := problem.Likeness(wanted, title)
+		if len(problem.Common(title, wanted)) > 1 { // a typed sentence contains many unrelated words
+			similarity = max(similarity, problem.Covered(title, wanted))
 		}
-		likeness = max(likeness, problem.Covered(wanted, problem.Words(state.Shown("title").AsText()+" "+state.Shown(problem.FieldSymptoms).AsText())))
-		if in.Service != "" && !ofService && service != (record.ID{}) || len(wanted) > 0 && likeness < problem.WorthShowing {
+		similarity = max(similarity, problem.Covered(wanted, problem.Words(state.Shown("title").AsText()+" "+state.Shown(problem.FieldSymptoms).AsText())))
+		if in.Service != "" && !ofService && service != (record.ID{}) || len(wanted) > 0 && similarity < problem.WorthShowing {
 			continue
 		}
 		text := state.Shown(problem.FieldWorkaround).AsText()
 		list.Errors = append(
 			list.Errors,
-			KnownError{Problem: v.LinkedView(id), Workaround: v.RenderMarkdown(text), Text: text, Service: v.Ref(service), Likeness: likeness},
+			KnownError{Problem: v.LinkedView(id), Workaround: v.RenderMarkdown(text), Text: text, Service: v.Ref(service), Likeness: similarity},
 		)
 	}
 	slices.SortStableFunc(list.Errors, func(a, b KnownError) int {
@@ -239,7 +239,7 @@ func (s routes) knownErrors(_ context.Context, in *knownErrorsInput) (*api.Body[
 	return api.Respond(list, nil)
 }
 
-func (s routes) makeProblem(ctx context.Context, in *behindInput) (*api.Body[api.RecordView], error) {
+func (s routes) createProblem(ctx context.Context, in *behindInput) (*api.Body[api.RecordView], error) {
 	const op = "api.makeProblem"
 	v, err := s.Services(op)
 	if err != nil {
@@ -265,36 +265,36 @@ func (s routes) makeProblem(ctx context.Context, in *behindInput) (*api.Body[api
 	return api.Respond(v.RecordView(state), nil)
 }
 
-func (s routes) seeWorkaround(ctx context.Context, in *api.ByID) (*api.Body[WorkaroundView], error) {
+func (s routes) previewWorkaround(ctx context.Context, in *api.ByID) (*api.Body[WorkaroundView], error) {
 	v, state, err := s.LoadRecord(ctx, "api.seeWorkaround", in.ID)
 	if err != nil {
 		return nil, err
 	}
-	sending, err := problemservice.RecipientsOfWorkaround(v.Desk, state.ID, "")
+	recipients, err := problemservice.RecipientsOfWorkaround(v.Desk, state.ID, "")
 	if err != nil {
 		return nil, err
 	}
-	view := WorkaroundView{HTML: v.RenderMarkdown(sending.Text), To: []api.WorkaroundGoes{}, Told: len(sending.Told)}
-	for _, incident := range sending.To {
-		view.To = append(view.To, goesTo(v, incident))
+	view := WorkaroundView{HTML: v.RenderMarkdown(recipients.Text), To: []api.WorkaroundGoes{}, Told: len(recipients.Told)}
+	for _, incident := range recipients.To {
+		view.To = append(view.To, affectedIncident(v, incident))
 	}
 	return api.Respond(view, nil)
 }
 
-func goesTo(v *api.Services, incident *record.State) api.WorkaroundGoes {
-	caller := incident.Shown(trait.FieldCallerName).AsText()
+func affectedIncident(v *api.Services, incident *record.State) api.WorkaroundGoes {
+	requester := incident.Shown(trait.FieldCallerName).AsText()
 	if person := v.Ref(incident.Shown(trait.FieldCaller).AsRef()); person != nil {
-		caller = person.Title
+		requester = person.Title
 	}
-	return api.WorkaroundGoes{Incident: v.LinkedView(incident.ID), Caller: caller}
+	return api.WorkaroundGoes{Incident: v.LinkedView(incident.ID), Caller: requester}
 }
 
-// describeStep says what a step that fixes a problem does to its open incidents.
-func describeStep(v *api.Services, step *desk.Step, view *api.Step) {
-	view.Frees = freedView(v, step.Frees)
+// describeTransition adds what a transition that fixes a problem does to its open incidents.
+func describeTransition(v *api.Services, step *desk.Step, view *api.Step) {
+	view.Frees = fixEffectView(v, step.Frees)
 }
 
-func freedView(v *api.Services, freed *desk.Freed) *api.Freed {
+func fixEffectView(v *api.Services, freed *desk.Freed) *api.Freed {
 	if freed == nil {
 		return nil
 	}
@@ -302,7 +302,7 @@ func freedView(v *api.Services, freed *desk.Freed) *api.Freed {
 		When: []api.ShownWhen{{Field: problem.FieldResolutionCode, Values: []string{problem.FixApplied}}}, Solved: []api.WorkaroundGoes{}, Open: []api.LinkedView{},
 	}
 	for _, incident := range freed.Solved {
-		view.Solved = append(view.Solved, goesTo(v, incident))
+		view.Solved = append(view.Solved, affectedIncident(v, incident))
 	}
 	for _, incident := range freed.Open {
 		view.Open = append(view.Open, v.LinkedView(incident.ID))
@@ -319,6 +319,6 @@ func (s routes) sendWorkaround(ctx context.Context, in *workaroundInput) (*api.B
 	if err != nil {
 		return nil, err
 	}
-	told, err := problemservice.SendWorkaround(ctx, v.Desk, v.Actor, state.ID, in.Body.Text, only...)
-	return api.Respond(Told{told}, err)
+	notified, err := problemservice.SendWorkaround(ctx, v.Desk, v.Actor, state.ID, in.Body.Text, only...)
+	return api.Respond(Told{notified}, err)
 }

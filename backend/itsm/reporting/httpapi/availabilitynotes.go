@@ -11,7 +11,7 @@ import (
 )
 
 // availabilityNotes names the services of a report whose availability covers only the end of the period, grouped by their first day.
-func (k *reckoning) availabilityNotes(facts *metrics.Facts) (notes []string) {
+func (k *reportBuilder) availabilityNotes(facts *metrics.Facts) (notes []string) {
 	if k.q.Of != metrics.Up || k.report.From.IsZero() {
 		return nil
 	}

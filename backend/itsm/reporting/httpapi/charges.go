@@ -19,26 +19,26 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// bill is a service in a month.
-type bill struct {
+// billKey identifies the bill for one service in one month.
+type billKey struct {
 	service string
 	month   sla.Date
 }
 
-// charges splits each month's cost of each service among the customers that it had in that month.
-func (k *reckoning) charges(q *metrics.Question, kept *metrics.Facts) (facts []metrics.Fact) {
-	bills := map[bill]finance.Entry{}
-	for _, e := range k.entries(q) {
-		of := bill{api.IDOrEmpty(e.Service), finance.FirstOfMonth(e.Day)}
+// chargeFacts splits each service's monthly cost among the customers that it had in that month.
+func (k *reportBuilder) chargeFacts(q *metrics.Question, cached *metrics.Facts) (facts []metrics.Fact) {
+	bills := map[billKey]finance.Entry{}
+	for _, e := range k.ledgerEntries(q) {
+		of := billKey{api.IDOrEmpty(e.Service), finance.FirstOfMonth(e.Day)}
 		e.Cost += bills[of].Cost
 		bills[of] = e
 	}
-	budgets, shares := financeapi.CostModels(k.Reading, k.reader.Location), k.shares(kept)
+	budgets, shares := financeapi.CostModels(k.Reading, k.reader.Location), k.newCostAllocator(cached)
 	for of, sum := range bills {
 		var customers []record.ID
 		var weights []int64
 		split := finance.ModelOn(budgets, sum.Service, finance.LastOfMonth(of.month)).Split
-		for _, customer := range shares.in(of.month).customers {
+		for _, customer := range shares.forMonth(of.month).customers {
 			if slices.Contains(customer.Services, sum.Service) {
 				customers, weights = append(customers, customer.ID), append(weights, shares.weight(split, of, customer.ID.String()))
 			}
@@ -57,47 +57,47 @@ func (k *reckoning) charges(q *metrics.Question, kept *metrics.Facts) (facts []m
 	return facts
 }
 
-// shares computes the weights of customers in bills from what applied in each month.
-type shares struct {
-	*reckoning
+// costAllocator computes each customer's weight in a bill from the data that applied in that month.
+type costAllocator struct {
+	*reportBuilder
 	customers []*record.State
 	timelines map[record.ID]finance.Timeline
 	months    map[sla.Date]*billingMonth
 	persons   func() []*record.State
-	tickets   func() map[bill]map[string]int64 // counted by customer
+	tickets   func() map[billKey]map[string]int64 // counted by customer
 }
 
-// billingMonth is the customers of one month, by name, and their people.
+// billingMonth holds the customers of one month, sorted by name, and their people.
 type billingMonth struct {
 	customers []customer.Membership
 	people    func() (customerOf map[string]string, heads map[string]int64)
 }
 
-func (k *reckoning) shares(kept *metrics.Facts) *shares {
-	s := &shares{reckoning: k, customers: k.AllWithArchived(customer.Customer), months: map[sla.Date]*billingMonth{}}
+func (k *reportBuilder) newCostAllocator(cached *metrics.Facts) *costAllocator {
+	s := &costAllocator{reportBuilder: k, customers: k.AllWithArchived(customer.Customer), months: map[sla.Date]*billingMonth{}}
 	s.timelines = map[record.ID]finance.Timeline{}
 	for _, customer := range s.customers {
 		s.timelines[customer.ID] = financeservice.Timeline(k.Shelf, customer, finance.CustomerShare, k.AsOf)
 	}
 	s.persons = sync.OnceValue(func() []*record.State {
-		return append(k.Shelf.All(identity.Person, nil), k.ArchivedAmong(kept, metrics.PersonArchived)...)
+		return append(k.Shelf.All(identity.Person, nil), k.ArchivedAmong(cached, metrics.PersonArchived)...)
 	})
-	s.tickets = sync.OnceValue(func() map[bill]map[string]int64 { return s.countTickets(kept) })
+	s.tickets = sync.OnceValue(func() map[billKey]map[string]int64 { return s.countTickets(cached) })
 	return s
 }
 
-func (s *shares) weight(split string, of bill, customer string) int64 {
+func (s *costAllocator) weight(split string, of billKey, customer string) int64 {
 	switch split {
 	case finance.ByTickets:
 		return s.tickets()[of][customer]
 	case finance.ByPeople:
-		_, heads := s.in(of.month).people()
+		_, heads := s.forMonth(of.month).people()
 		return heads[customer]
 	}
 	return 1
 }
 
-func (s *shares) in(month sla.Date) *billingMonth {
+func (s *costAllocator) forMonth(month sla.Date) *billingMonth {
 	if known := s.months[month]; known != nil {
 		return known
 	}
@@ -121,7 +121,7 @@ func (s *shares) in(month sla.Date) *billingMonth {
 	return s.months[month]
 }
 
-func (s *shares) peopleOf(customers []customer.Membership, asOf time.Time) (customerOf map[string]string, heads map[string]int64) {
+func (s *costAllocator) peopleOf(customers []customer.Membership, asOf time.Time) (customerOf map[string]string, heads map[string]int64) {
 	var persons []customer.Affiliation
 	absent := map[string]bool{}
 	if slices.ContainsFunc(customers, func(one customer.Membership) bool { return len(one.Groups) > 0 }) {
@@ -149,13 +149,13 @@ func (s *shares) peopleOf(customers []customer.Membership, asOf time.Time) (cust
 	return customerOf, heads
 }
 
-// textAsOf returns what a field said at an instant, or at the record's creation if that was later.
-func (s *shares) textAsOf(state *record.State, field string, asOf time.Time) string {
+// textAsOf returns a field's value at a time, or at the record's creation if that was later.
+func (s *costAllocator) textAsOf(state *record.State, field string, asOf time.Time) string {
 	if origin := state.Origin(field); origin.Edit == state.Created.Edit || !origin.When().Time().After(asOf) {
 		return state.Text(field)
 	}
 	rows, err := s.Store.History(context.Background(), state.ID)
-	s.unread = cmp.Or(s.unread, err)
+	s.historyErr = cmp.Or(s.historyErr, err)
 	for _, row := range rows {
 		if row.Field == field && row.Edit != state.Created.Edit && row.At.Time().After(asOf) {
 			return row.From.AsText()
@@ -164,17 +164,17 @@ func (s *shares) textAsOf(state *record.State, field string, asOf time.Time) str
 	return state.Text(field)
 }
 
-func (s *shares) countTickets(kept *metrics.Facts) map[bill]map[string]int64 {
-	counts := map[bill]map[string]int64{}
-	for i := range kept.Packed {
-		f := &kept.Packed[i]
-		for created := range kept.Points(f, metrics.Created) {
-			of := bill{kept.Key(f, metrics.Service), finance.FirstOfMonth(sla.DateOf(time.UnixMilli(created.At).In(s.reader.Location)))}
-			customerOf, _ := s.in(of.month).people()
+func (s *costAllocator) countTickets(cached *metrics.Facts) map[billKey]map[string]int64 {
+	counts := map[billKey]map[string]int64{}
+	for i := range cached.Packed {
+		f := &cached.Packed[i]
+		for created := range cached.Points(f, metrics.Created) {
+			of := billKey{cached.Key(f, metrics.Service), finance.FirstOfMonth(sla.DateOf(time.UnixMilli(created.At).In(s.reader.Location)))}
+			customerOf, _ := s.forMonth(of.month).people()
 			if counts[of] == nil {
 				counts[of] = map[string]int64{}
 			}
-			counts[of][customerOf[kept.Key(f, metrics.Caller)]]++
+			counts[of][customerOf[cached.Key(f, metrics.Caller)]]++
 		}
 	}
 	return counts

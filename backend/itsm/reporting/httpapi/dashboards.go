@@ -18,14 +18,14 @@ import (
 	"holdfast/backend/service/metrics"
 )
 
-// DashboardList are those for the roles of this person; for whoever publishes configuration, all.
+// DashboardList lists the dashboards for the user's roles, or all of them if the user may publish configuration.
 type DashboardList struct {
 	Dashboards []metrics.Dashboard `json:"dashboards"`
 }
 
-// DashboardSaved says how far a change has come.
+// DashboardSaved says whether a saved dashboard was published.
 type DashboardSaved struct {
-	Published bool `json:"published" doc:"false: it is in this device's draft, because that has other changes or this person may not publish"`
+	Published bool `json:"published" doc:"false if it stays in this device's draft, because the draft has other edits or the user may not publish"`
 }
 
 type dashboardInput struct {
@@ -36,13 +36,13 @@ type dashboardInput struct {
 const dashboardFolder = "dashboards/"
 
 func (s routes) registerDashboards(router huma.API) {
-	api.Handle(router, http.MethodGet, "/dashboards", "list-dashboards", "Dashboards; /reports has the figures of their tiles", api.WithReading(s.Server, dashboards))
+	api.Handle(router, http.MethodGet, "/dashboards", "list-dashboards", "Dashboards; /reports has the figures of their tiles", api.WithReading(s.Server, listDashboards))
 	api.Handle(router, http.MethodPut, "/dashboards/{key}", "save-dashboard", "Write one into the configuration", api.WithReading(s.Server, saveDashboard))
 }
 
-// dashboards shows those of the draft, so that what somebody arranged is there at once, without a network too.
-func dashboards(ctx context.Context, r *api.Reading, _ *api.None) (DashboardList, error) {
-	status, unread := r.Config.Status(ctx)
+// listDashboards includes the draft's dashboards, so that edits show at once, even offline.
+func listDashboards(ctx context.Context, r *api.Reading, _ *api.None) (DashboardList, error) {
+	status, statusErr := r.Config.Status(ctx)
 	may, err := r.Desk.May(r.Actor.Person, []string{policy.ConfigPublish})
 	all, own := metrics.UsualDashboards(), slices.Clone(r.Config.Words().Dashboards())
 	for _, info := range status.Files {
@@ -60,24 +60,24 @@ func dashboards(ctx context.Context, r *api.Reading, _ *api.None) (DashboardList
 			all = append(all, one)
 		}
 	}
-	held, list := cmp.Or(r.Shelf.One(r.Actor.Person), &record.State{}).Texts(identity.FieldRoles), DashboardList{[]metrics.Dashboard{}}
+	roles, list := cmp.Or(r.Shelf.One(r.Actor.Person), &record.State{}).Texts(identity.FieldRoles), DashboardList{[]metrics.Dashboard{}}
 	for _, one := range all {
-		if len(one.Roles) == 0 || may[policy.ConfigPublish] || slices.ContainsFunc(one.Roles, func(role string) bool { return slices.Contains(held, role) }) {
+		if len(one.Roles) == 0 || may[policy.ConfigPublish] || slices.ContainsFunc(one.Roles, func(role string) bool { return slices.Contains(roles, role) }) {
 			one.Roles, one.Tiles = append([]string{}, one.Roles...), append([]metrics.Tile{}, one.Tiles...)
 			list.Dashboards = append(list.Dashboards, one)
 		}
 	}
-	return list, cmp.Or(unread, err)
+	return list, cmp.Or(statusErr, err)
 }
 
 func saveDashboard(ctx context.Context, r *api.Reading, in *dashboardInput) (saved DashboardSaved, err error) {
 	path := dashboardFolder + in.Key + ".yaml"
-	text, unwritten := yaml.Marshal(in.Body)
+	text, marshalErr := yaml.Marshal(in.Body)
 	status, err := r.Config.Status(ctx)
-	if err := cmp.Or(in.Body.Check(knownMetrics(r)), unwritten, err); err != nil {
+	if err := cmp.Or(in.Body.Check(knownMetrics(r)), marshalErr, err); err != nil {
 		return saved, err
 	}
-	before, _ := r.Config.File(ctx, path, "") // a new one has none
+	before, _ := r.Config.File(ctx, path, "") // a new dashboard has no file yet
 	if before.Text == string(text) {
 		return DashboardSaved{status.Draft.Changed == 0}, nil
 	}

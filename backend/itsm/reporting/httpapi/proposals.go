@@ -23,12 +23,12 @@ import (
 	"holdfast/backend/service/metrics"
 )
 
-// Proposals are records that what has happened suggests. Nothing is saved.
+// Proposals lists records that past data suggests creating. Nothing is saved.
 type Proposals struct {
 	Proposals []Proposal `json:"proposals"`
 }
 
-// Proposal is taken up by making a record with its id and fields; it is then not made again in this year.
+// Proposal is a suggested record. Creating a record with its id and fields accepts it, and it is then not proposed again in that year.
 type Proposal struct {
 	ID     string         `json:"id"`
 	Title  string         `json:"title"`
@@ -36,24 +36,24 @@ type Proposal struct {
 	Fields map[string]any `json:"fields" fieldValue:"true"`
 }
 
-// What is a trend, within TrendPeriod.
+// TrendPeriod is the period examined for trends. The other constants are the thresholds of a trend.
 const (
-	TrendPeriod  = "90d"
-	trendTickets = 10
-	slowFactor   = 2
-	levelLeast   = 90
-	sameCause    = 5
+	TrendPeriod          = "90d"
+	minTrendTickets      = 10
+	slowFactor           = 2
+	minSLAPercent        = 90
+	minIncidentsPerCause = 5
 )
 
 func (s routes) registerProposals(router huma.API) {
 	api.Handle(router, http.MethodGet, "/improvements/proposals", "propose-improvements", "What the trends suggest", api.WithReading(s.Server, api.Localized(improvementProposals)))
 }
 
-// Proposer gathers those of one kind.
+// Proposer collects the proposals for one kind of record.
 type Proposer struct {
 	*api.Reading
 	api.Localizer
-	scope string // in which a proposal is made once
+	scope string // a proposal is made once per scope
 	All   Proposals
 }
 
@@ -62,6 +62,7 @@ func NewProposer(r *api.Reading, reader api.Localizer, scope string) *Proposer {
 	return &Proposer{Reading: r, Localizer: reader, scope: scope, All: Proposals{Proposals: []Proposal{}}}
 }
 
+// Add adds a proposal, unless the one with this key was already accepted this year.
 func (p *Proposer) Add(key, title, reason string, fields map[string]any) {
 	id := uuid.NewSHA1(uuid.NameSpaceURL, fmt.Append(nil, "holdfast:proposal:", p.scope, p.AsOf.Year(), key))
 	if p.Shelf.One(id) == nil {
@@ -73,26 +74,27 @@ func (p *Proposer) Add(key, title, reason string, fields map[string]any) {
 
 func improvementProposals(ctx context.Context, r *api.Reading, _ *api.Reader, reader api.Localizer) (Proposals, error) {
 	p := NewProposer(r, reader, r.Actor.Site)
-	p.missedTargets(ctx)
-	p.sameCauses()
-	err := cmp.Or(p.missedLevels(ctx), p.slowCategories(ctx))
+	p.addMissedTargets(ctx)
+	p.addCommonCauses()
+	err := cmp.Or(p.addMissedSLAs(ctx), p.addSlowCategories(ctx))
 	return p.All, err
 }
 
-func improving(report *Report, baseline, target string, where ...string) map[string]any {
+// improvementFields returns the fields of an improvement that tracks a report's metric.
+func improvementFields(report *Report, baseline, target string, where ...string) map[string]any {
 	return map[string]any{
 		reporting.FieldFigure: report.Name, reporting.FieldPeriod: TrendPeriod, reporting.FieldWhere: append([]string{}, where...),
 		reporting.FieldBaseline: baseline + " (" + report.Period + ")", reporting.FieldTarget: target,
 	}
 }
 
-func (p *Proposer) missedTargets(ctx context.Context) {
+func (p *Proposer) addMissedTargets(ctx context.Context) {
 	for _, state := range p.Shelf.All(reporting.KindTarget, nil) {
 		g := ComputeGauge(ctx, p.Reading, state, QuestionOf(state), p.Localizer)
 		if !g.Missed() {
 			continue
 		}
-		fields := improving(g.Report, g.Report.Text, g.Target, state.Texts(reporting.FieldWhere)...)
+		fields := improvementFields(g.Report, g.Report.Text, g.Target, state.Texts(reporting.FieldWhere)...)
 		fields[reporting.FieldPeriod], fields[reporting.FieldStatistic] = g.Period, g.Statistic
 		for _, field := range []string{trait.FieldService, customer.FieldCustomer, trait.FieldTeam} {
 			fields[field] = api.IDOrEmpty(state.Ref(field))
@@ -101,11 +103,11 @@ func (p *Proposer) missedTargets(ctx context.Context) {
 	}
 }
 
-func (p *Proposer) missedLevels(ctx context.Context) error {
+func (p *Proposer) addMissedSLAs(ctx context.Context) error {
 	levels, err := ComputeReport(ctx, p.Reading, "sla", Asking{Period: TrendPeriod, By: trait.FieldService}, Tracing{}, p.Localizer)
 	for _, row := range levels.Rows {
-		if row.Key != metrics.None && row.Count >= trendTickets && *row.Value < levelLeast {
-			fields := improving(&levels, row.Text, strconv.Itoa(levelLeast)+" %")
+		if row.Key != metrics.None && row.Count >= minTrendTickets && *row.Value < minSLAPercent {
+			fields := improvementFields(&levels, row.Text, strconv.Itoa(minSLAPercent)+" %")
 			fields[trait.FieldService] = row.Key
 			p.Add(row.Key, p.Translatef("Keep the service levels: %s", row.Label), p.Translatef("In 90 days, %s of %d clocks were kept.", row.Text, row.Count), fields)
 		}
@@ -113,20 +115,20 @@ func (p *Proposer) missedLevels(ctx context.Context) error {
 	return err
 }
 
-func (p *Proposer) slowCategories(ctx context.Context) error {
+func (p *Proposer) addSlowCategories(ctx context.Context) error {
 	times, err := ComputeReport(ctx, p.Reading, "resolution", Asking{Period: TrendPeriod, By: ticket.FieldCategory}, Tracing{}, p.Localizer)
 	for _, row := range times.Rows {
-		if row.Key != metrics.None && row.Count >= trendTickets && *row.Value > *times.Total*slowFactor {
+		if row.Key != metrics.None && row.Count >= minTrendTickets && *row.Value > *times.Total*slowFactor {
 			reason := p.Translatef("Half of its tickets take more than %s; of all tickets, %s.", row.Text, times.Text)
-			p.Add(row.Key, p.Translatef("Resolve sooner: %s", row.Label), reason, improving(&times, row.Text, times.Text, "category="+row.Key))
+			p.Add(row.Key, p.Translatef("Resolve sooner: %s", row.Label), reason, improvementFields(&times, row.Text, times.Text, "category="+row.Key))
 		}
 	}
 	return err
 }
 
-func (p *Proposer) sameCauses() {
+func (p *Proposer) addCommonCauses() {
 	for _, cause := range p.Shelf.All(problem.Problem, map[string][]string{query.FacetPhase: {string(workflow.Open), string(workflow.Paused)}}) {
-		if count := len(p.Shelf.LinkedAs(link.Causes, cause.ID)); count >= sameCause {
+		if count := len(p.Shelf.LinkedAs(link.Causes, cause.ID)); count >= minIncidentsPerCause {
 			fields := map[string]any{reporting.FieldFigure: "created", trait.FieldService: api.IDOrEmpty(cause.Ref(trait.FieldService))}
 			reason := p.Translatef("%d incidents have the same cause, %s.", count, cause.Text(trait.FieldNumber))
 			p.Add(cause.ID.String(), p.Translatef("Remove the cause: %s", cause.Text(trait.FieldTitle)), reason, fields)

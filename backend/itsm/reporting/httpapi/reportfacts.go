@@ -14,21 +14,22 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// factsFor gives those that are kept, or makes those that hang on the period and on many records.
-func (k *reckoning) factsFor(q *metrics.Question, kept *metrics.Facts) *metrics.Facts {
+// factsFor returns the cached facts. Availability, cost and charges depend on the period and on many records, so their facts are
+// computed.
+func (k *reportBuilder) factsFor(q *metrics.Question, cached *metrics.Facts) *metrics.Facts {
 	switch q.Of {
 	case metrics.Up:
-		return metrics.FactsOf(k.uptimes(q)...)
+		return metrics.FactsOf(k.availabilityFacts(q)...)
 	case metrics.Spent:
-		return metrics.FactsOf(k.costs(q)...)
+		return metrics.FactsOf(k.costFacts(q)...)
 	case metrics.Charged:
-		return metrics.FactsOf(k.charges(q, kept)...)
+		return metrics.FactsOf(k.chargeFacts(q, cached)...)
 	}
-	return kept
+	return cached
 }
 
-// uptimes says nothing of a service for the months before it was written down or first failed.
-func (k *reckoning) uptimes(q *metrics.Question) (facts []metrics.Fact) {
+// availabilityFacts returns the uptime of each service. It omits the months before the service was created or first failed.
+func (k *reportBuilder) availabilityFacts(q *metrics.Question) (facts []metrics.Fact) {
 	outages, parts := continuityapi.FillOutages(k.Reading, &continuityapi.StatusBoard{At: k.AsOf}, q.From), q.Parts
 	if parts == nil {
 		parts = []metrics.Part{{Period: q.Period}}
@@ -56,8 +57,8 @@ func (k *reckoning) uptimes(q *metrics.Question) (facts []metrics.Fact) {
 	return facts
 }
 
-// entries gives the lines of the ledger whose day has begun within a period.
-func (k *reckoning) entries(q *metrics.Question) []finance.Entry {
+// ledgerEntries returns the ledger entries whose day begins within the query's period and not in the future.
+func (k *reportBuilder) ledgerEntries(q *metrics.Question) []finance.Entry {
 	after := func(at time.Time) sla.Date { return sla.DateOf(at.Add(-time.Millisecond).In(k.reader.Location)).Add(1) }
 	entries, notes := financeapi.Ledger(k.Reading, after(q.From), after(slices.MinFunc([]time.Time{q.To, k.AsOf}, time.Time.Compare)), k.reader)
 	if q == &k.q {
@@ -66,8 +67,8 @@ func (k *reckoning) entries(q *metrics.Question) []finance.Entry {
 	return entries
 }
 
-func (k *reckoning) costs(q *metrics.Question) (facts []metrics.Fact) {
-	for _, e := range k.entries(q) {
+func (k *reportBuilder) costFacts(q *metrics.Question) (facts []metrics.Fact) {
+	for _, e := range k.ledgerEntries(q) {
 		fact := metrics.Fact{ID: e.Of.ID}
 		fact.Keys[metrics.Service], fact.Keys[metrics.Category], fact.Keys[metrics.Site] = api.IDOrEmpty(e.Service), e.Source, e.Of.Space.Site()
 		fact.Note(metrics.Spent, e.Day.Midnight(k.reader.Location), e.Cost)

@@ -25,11 +25,11 @@ import (
 	"holdfast/backend/service/metrics"
 )
 
-// serviceReport stands in place of a figure's name for all that a service or a customer is told.
+// serviceReport is used in place of a metric's name to request the full report for a service or customer.
 const serviceReport = "service"
 
 type reportFileInput struct {
-	Name   string `path:"name" doc:"of a figure, or service for the service report"`
+	Name   string `path:"name" doc:"the name of a metric, or service for the service report"`
 	Format string `query:"format" enum:"pdf,csv,xlsx" default:"pdf"`
 	Title  string `query:"title"`
 	api.Reader
@@ -37,10 +37,10 @@ type reportFileInput struct {
 }
 
 func (s routes) registerReportFiles(router huma.API) {
-	api.HandleDownload(router, "/reports/{name}/file", "report-file", "A figure, or the service report, as a file", api.MediaPDF, api.WithDocument(s.Server, reportFile))
+	api.HandleDownload(router, "/reports/{name}/file", "report-file", "A figure, or the service report, as a file", api.MediaPDF, api.WithDocument(s.Server, downloadReport))
 }
 
-func reportFile(ctx context.Context, r *api.Reading, in *reportFileInput, reader api.Localizer) (*huma.StreamResponse, error) {
+func downloadReport(ctx context.Context, r *api.Reading, in *reportFileInput, reader api.Localizer) (*huma.StreamResponse, error) {
 	if err := checkReportOptions(knownMetrics(r), in.Name, in.Asking, Tracing{}); err != nil {
 		return nil, err
 	}
@@ -48,7 +48,8 @@ func reportFile(ctx context.Context, r *api.Reading, in *reportFileInput, reader
 	return api.DownloadBytes(file.Media, file.Name, file.Content), err
 }
 
-// Issue gives the file of a saved report as of now. It has the sites of the device that scheduled it, so that a node tells nobody more than they hold.
+// RenderScheduledReport renders a saved report as of now. It covers only the sites of the device that scheduled it, so that a node
+// reveals nothing that device could not see.
 func Issue(ctx context.Context, v *api.Services, report *record.State) (mail.File, error) {
 	r := v.NewReading()
 	if device := r.Shelf.One(identity.DeviceRecord(report.Origin(reporting.FieldSchedule).Edit.Device)); device == nil || device.Text(identity.FieldRole) != identity.RoleNode {
@@ -75,7 +76,7 @@ func writeReport(ctx context.Context, r *api.Reading, in *reportFileInput, reade
 		headings := reader.NewTable("Figure", "Period", "Group", "Value", "Unit", "Count", "Filters", "Notes", "Time zone").Headings
 		rows := reportCells(r, reports, reader)
 		if in.Name == serviceReport && in.Format == "xlsx" { // scripts read a CSV file as one table
-			for _, section := range happenings(ctx, r, &reports[0], reader) {
+			for _, section := range serviceReportSections(ctx, r, &reports[0], reader) {
 				rows = append(rows, section.cells(reader)...)
 			}
 		}
@@ -101,9 +102,9 @@ func reportsFor(ctx context.Context, r *api.Reading, in *reportFileInput, reader
 		}
 	}
 	for _, tile := range tiles {
-		asking := in.Asking
-		asking.By = tile.By
-		if report, err := ComputeReport(ctx, r, tile.Figure, asking, Tracing{}, reader); err == nil {
+		params := in.Asking
+		params.By = tile.By
+		if report, err := ComputeReport(ctx, r, tile.Figure, params, Tracing{}, reader); err == nil {
 			reports = append(reports, report)
 		} else if len(reports) == 0 || !fault.Is(err, fault.Invalid) {
 			return nil, err
@@ -115,25 +116,25 @@ func reportsFor(ctx context.Context, r *api.Reading, in *reportFileInput, reader
 	unapplied := func(f metrics.Filter) bool {
 		return f.Dimension != metrics.Service && f.Dimension != metrics.Customer && (f.Dimension != metrics.Site || len(r.Sites) == 0)
 	}
-	if in.Name == serviceReport && in.Format != "csv" && slices.ContainsFunc(reports[0].asked.Where, unapplied) {
+	if in.Name == serviceReport && in.Format != "csv" && slices.ContainsFunc(reports[0].query.Where, unapplied) {
 		reports[0].Notes = append(reports[0].Notes,
 			reader.Translate("Targets, outages, changes and improvements are filtered by service and customer only."))
 	}
 	return reports, nil
 }
 
-// selection describes the filters of a report, and its statistic if one was chosen.
-func (r *Report) selection(reader api.Localizer) []string {
-	if !r.asked.Timed() || r.asked.Statistic == "" {
+// selectionLabels describes the filters of a report, and its statistic if one was chosen.
+func (r *Report) selectionLabels(reader api.Localizer) []string {
+	if !r.query.Timed() || r.query.Statistic == "" {
 		return r.Where
 	}
-	return append(slices.Clip(r.Where), reader.Labelled("Statistic", r.asked.Statistic))
+	return append(slices.Clip(r.Where), reader.Labelled("Statistic", r.query.Statistic))
 }
 
 // reportCells repeats filters, notes and time zone in each row, so that the file stays one table that scripts can read.
 func reportCells(r *api.Reading, reports []Report, reader api.Localizer) (rows [][]tabular.Cell) {
 	for _, report := range reports {
-		filters := tabular.Cell{Text: strings.Join(report.selection(reader), "; ")}
+		filters := tabular.Cell{Text: strings.Join(report.selectionLabels(reader), "; ")}
 		notes := tabular.Cell{Text: strings.Join(report.Notes, " ")}
 		for _, row := range append(report.Rows, ReportRow{Label: reader.Translate("Total"), Value: report.Total, Count: report.Count}) {
 			value, unit := tabular.Cell{}, report.Unit

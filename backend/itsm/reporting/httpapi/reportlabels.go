@@ -16,7 +16,8 @@ import (
 	"holdfast/backend/service/metrics"
 )
 
-func (k *reckoning) text(value *float64, unit string) string {
+// formatValue formats a metric's value with its unit. It returns a dash for nil.
+func (k *reportBuilder) formatValue(value *float64, unit string) string {
 	const hour, day = 60, 24 * 60
 	inOpenHours := k.q.Of == metrics.RespondedInHours || k.q.Of == metrics.SolvedInHours // a day would be mistaken for a working day
 	switch number := k.reader.Number; {
@@ -40,32 +41,34 @@ func (k *reckoning) text(value *float64, unit string) string {
 	}
 }
 
-// detail keeps a share or a time from standing alone.
-func (k *reckoning) detail(total metrics.Result, facts *metrics.Facts) string {
-	say, count := k.reader.Translate, k.reader.Number(float64(total.Count), 0)
-	statistic := func(label, key string) string { return say(label) + " " + k.text(new(total.Statistics[key]), k.q.Unit) }
+// describeDetail returns the context of a percentage, time or survey result: its sample size and statistics.
+func (k *reportBuilder) describeDetail(total metrics.Result, facts *metrics.Facts) string {
+	translate, count := k.reader.Translate, k.reader.Number(float64(total.Count), 0)
+	statistic := func(label, key string) string {
+		return translate(label) + " " + k.formatValue(new(total.Statistics[key]), k.q.Unit)
+	}
 	switch {
 	case k.q.Of == metrics.Rated || k.q.Of == metrics.Recommended:
 		asked := k.q
 		asked.Figure, asked.By, asked.Parts = &metrics.Figure{Of: metrics.Solved, Unit: metrics.Count}, nil, nil
 		asked.Where = slices.DeleteFunc(slices.Clone(asked.Where), func(f metrics.Filter) bool { return f.Dimension == metrics.Mark })
 		resolved, _ := asked.Answer(facts)
-		parts := []string{k.reader.Translatef("Answers: %s, tickets resolved: %s", count, k.text(resolved.Value, metrics.Count))}
+		parts := []string{k.reader.Translatef("Answers: %s, tickets resolved: %s", count, k.formatValue(resolved.Value, metrics.Count))}
 		if total.Value != nil {
 			spread := strings.ReplaceAll(strings.Trim(fmt.Sprint(total.Spread), "[]"), " ", "/")
-			parts = append(parts, say("mean")+" "+k.reader.Number(total.Statistics[metrics.Mean], 2), say("worst to best")+" "+spread)
+			parts = append(parts, translate("mean")+" "+k.reader.Number(total.Statistics[metrics.Mean], 2), translate("worst to best")+" "+spread)
 		}
 		return strings.Join(parts, " · ")
 	case total.Count == 0 || k.q.Of == metrics.Up:
 	case k.q.Timed():
-		return api.JoinNonEmpty(" · ", statistic("median", metrics.Median), statistic("mean", metrics.Mean), statistic("90 % within", metrics.Ninety), say("of")+" "+count)
+		return api.JoinNonEmpty(" · ", statistic("median", metrics.Median), statistic("mean", metrics.Mean), statistic("90 % within", metrics.Ninety), translate("of")+" "+count)
 	case k.q.Unit == metrics.Percent:
-		return say("of") + " " + count
+		return translate("of") + " " + count
 	}
 	return ""
 }
 
-func (k *reckoning) rowLabel(key string) string {
+func (k *reportBuilder) rowLabel(key string) string {
 	if k.q.By == nil {
 		return key
 	}
@@ -73,7 +76,7 @@ func (k *reckoning) rowLabel(key string) string {
 }
 
 // filterLabel describes a filter with all the values that it stands for, such as every status of a phase.
-func (k *reckoning) filterLabel(d metrics.Dimension, keys []string) string {
+func (k *reportBuilder) filterLabel(d metrics.Dimension, keys []string) string {
 	var labels []string
 	for _, key := range keys {
 		if label := k.keyLabel(d, key); !slices.Contains(labels, label) {
@@ -83,14 +86,14 @@ func (k *reckoning) filterLabel(d metrics.Dimension, keys []string) string {
 	return k.reader.Translate(d.Label()) + ": " + cmp.Or(strings.Join(labels, ", "), k.keyLabel(d, metrics.None))
 }
 
-func (k *reckoning) keyLabel(d metrics.Dimension, key string) string {
+func (k *reportBuilder) keyLabel(d metrics.Dimension, key string) string {
 	id, _ := uuid.Parse(key) // only some dimensions have ids
 	switch kind, isKind := k.Kinds.Kind(key); {
 	case key == metrics.None && d == metrics.Customer && k.q.Of == metrics.Charged:
 		return k.reader.Translate("Not charged")
 	case key == metrics.None:
 		return k.reader.Translate("None")
-	case kindsNamed[d] != "":
+	case kindByDimension[d] != "":
 		return k.Ref(id).TitleOrEmpty()
 	case d == metrics.Clock:
 		return k.reader.Translate(cmp.Or(ticketapi.ClockLabels[key], key))
@@ -106,18 +109,19 @@ func (k *reckoning) keyLabel(d metrics.Dimension, key string) string {
 	return k.reader.Translate(label)
 }
 
-func (k *reckoning) traceText(one metrics.Trace) string {
+// describeContribution describes what one record contributes to the metric.
+func (k *reportBuilder) describeContribution(one metrics.Trace) string {
 	switch value, clock := float64(one.Value), k.keyLabel(metrics.Clock, one.Clock); {
 	case k.q.Unit == metrics.Count:
 		return clock
 	case k.q.Unit == metrics.Minutes:
-		return k.text(new(value/60_000), k.q.Unit)
+		return k.formatValue(new(value/60_000), k.q.Unit)
 	case k.q.Unit == metrics.Money:
-		return k.text(new(value/100), k.q.Unit)
+		return k.formatValue(new(value/100), k.q.Unit)
 	case k.q.Of == metrics.Up:
-		return k.reader.Labelled("Down", k.text(new(float64(one.Weight-one.Value)/60_000), metrics.Minutes))
+		return k.reader.Labelled("Down", k.formatValue(new(float64(one.Weight-one.Value)/60_000), metrics.Minutes))
 	case k.q.Unit != metrics.Percent || k.q.Of == metrics.Rated:
-		return k.text(&value, metrics.Count)
+		return k.formatValue(&value, metrics.Count)
 	default:
 		return api.JoinNonEmpty(": ", clock, k.reader.Translate([]string{"missed", "reached"}[one.Value]))
 	}

@@ -8,16 +8,16 @@ import (
 	"holdfast/backend/service/metrics"
 )
 
-// checkReportOptions refuses options that would have no effect on a report, so that nobody takes its result for what they asked for.
-func checkReportOptions(known metrics.Catalogue, name string, asking Asking, tracing Tracing) error {
+// checkReportOptions rejects options that would have no effect, so that nobody misreads the result.
+func checkReportOptions(known metrics.Catalogue, name string, params Asking, drillDown Tracing) error {
 	refuse := func(sentence string) error { return fault.New(fault.Invalid, opReport, sentence) }
-	named, dated := asking.Period != "" && asking.Period != "all", asking.From+asking.To != ""
+	named, dated := params.Period != "" && params.Period != "all", params.From+params.To != ""
 	switch {
 	case named && dated:
 		return refuse("Give either a period, or from and to, but not both.")
-	case !tracing.Explain && (tracing.Row != "" || tracing.Offset > 0 || tracing.Limit > 0):
+	case !drillDown.Explain && (drillDown.Row != "" || drillDown.Offset > 0 || drillDown.Limit > 0):
 		return refuse("Row, offset and limit select the records behind a report. Add explain, or leave them out.")
-	case name == serviceReport && asking.By != "":
+	case name == serviceReport && params.By != "":
 		return refuse("The service report has its own grouping. Leave out the grouping, or ask for a single metric.")
 	case name == serviceReport:
 		return nil
@@ -26,21 +26,21 @@ func checkReportOptions(known metrics.Catalogue, name string, asking Asking, tra
 	switch {
 	case err != nil:
 		return err
-	case asking.Statistic != "" && !f.Timed():
+	case params.Statistic != "" && !f.Timed():
 		return refuse("Only times have a median, mean or p90. Leave out the statistic.")
-	case f.Ahead() && (dated || asking.Period != "" && asking.Period != "today"):
+	case f.Ahead() && (dated || params.Period != "" && params.Period != "today"):
 		return refuse("This metric always covers the rest of today. Leave out the period.")
 	}
 	return nil
 }
 
-// checkRow refuses a row key that means nothing. A valid key may have no row just now, as when a team has resolved its last ticket.
-func (k *reckoning) checkRow(facts *metrics.Facts, rows []metrics.Row, key string) error {
+// checkRow rejects an unknown row key. A valid key may have no row at the moment, as when a team has resolved its last ticket.
+func (k *reportBuilder) checkRow(facts *metrics.Facts, rows []metrics.Row, key string) error {
 	if key == "" || slices.ContainsFunc(rows, func(row metrics.Row) bool { return row.Key == key }) {
 		return nil
 	}
 	if k.q.By != nil {
-		if keys, err := k.keysMeant(facts, *k.q.By, key); err == nil && slices.Contains(keys, key) {
+		if keys, err := k.resolveKeys(facts, *k.q.By, key); err == nil && slices.Contains(keys, key) {
 			return nil
 		}
 	}

@@ -11,8 +11,8 @@ import (
 	"holdfast/backend/service/metrics"
 )
 
-// barsMax bounds a chart among others, which has the largest or worst first.
-const barsMax = 10
+// maxBars limits a chart in a report with several charts. The largest or worst rows come first.
+const maxBars = 10
 
 func printReports(ctx context.Context, r *api.Reading, to io.Writer, title string, reports []Report, reader api.Localizer) error {
 	letter, err := r.Letterhead(title, "", reader)
@@ -20,21 +20,21 @@ func printReports(ctx context.Context, r *api.Reading, to io.Writer, title strin
 		return err
 	}
 	p := pdf.New(letter)
-	p.Title(api.JoinNonEmpty(" · ", append([]string{reports[0].Period}, reports[0].selection(reader)...)...), title)
+	p.Title(api.JoinNonEmpty(" · ", append([]string{reports[0].Period}, reports[0].selectionLabels(reader)...)...), title)
 	var tiles []pdf.Tile
 	for _, report := range reports {
 		tiles = append(tiles, report.tile(reader))
 	}
 	p.Tiles(tiles)
 	if len(reports) > 1 {
-		for _, section := range happenings(ctx, r, &reports[0], reader) {
+		for _, section := range serviceReportSections(ctx, r, &reports[0], reader) {
 			section.print(p, reader)
 		}
 	}
 	for _, report := range reports {
 		report.print(p, reader, len(reports) == 1)
 	}
-	p.Note(reader.Translate(lateWork))
+	p.Note(reader.Translate(lateEditsNote))
 	return p.Write(to)
 }
 
@@ -43,7 +43,7 @@ func (r *Report) tile(reader api.Localizer) pdf.Tile {
 	if r.Before != nil && r.Before.Value != nil {
 		tile.Below = reader.Labelled("Before", r.Before.Text)
 	}
-	if r.asked.Of == metrics.Rated || r.asked.Of == metrics.Recommended {
+	if r.query.Of == metrics.Rated || r.query.Of == metrics.Recommended {
 		tile.Below = api.JoinNonEmpty(" · ", reader.Labelled("Answers", strconv.Itoa(r.Count)), tile.Below)
 	}
 	return tile
@@ -56,7 +56,7 @@ func (r *Report) print(p *pdf.Paper, reader api.Localizer, alone bool) {
 	p.Heading(api.JoinNonEmpty(" · ", r.Label, r.By))
 	var bars []pdf.ChartRow
 	for _, row := range r.Rows {
-		if alone || r.Ordered || len(bars) < barsMax {
+		if alone || r.Ordered || len(bars) < maxBars {
 			bars = append(bars, pdf.ChartRow{Label: row.Label, Text: row.Text, Value: *cmp.Or(row.Value, new(0.0))})
 		}
 	}
@@ -64,5 +64,5 @@ func (r *Report) print(p *pdf.Paper, reader api.Localizer, alone bool) {
 	if more := len(r.Rows) - len(bars); more > 0 {
 		p.Note(reader.Labelled("Further rows", strconv.Itoa(more)))
 	}
-	p.Note(api.JoinNonEmpty(" ", append([]string{reader.Labelled("Total", api.JoinNonEmpty(" · ", r.Text, r.Detail)) + ".", reader.Translate(r.asked.Definition)}, r.Notes...)...))
+	p.Note(api.JoinNonEmpty(" ", append([]string{reader.Labelled("Total", api.JoinNonEmpty(" · ", r.Text, r.Detail)) + ".", reader.Translate(r.query.Definition)}, r.Notes...)...))
 }

@@ -15,18 +15,18 @@ import (
 	"holdfast/backend/service/metrics"
 )
 
-// Report is a figure with its rows.
+// Report is a computed metric with its rows.
 type Report struct {
 	Name       string             `json:"name"`
 	Label      string             `json:"label"`
 	Unit       string             `json:"unit" enum:"count,minutes,milliseconds,percent,score,money"`
-	Total      *float64           `json:"total" doc:"null: there is nothing to reckon it from"`
-	Text       string             `json:"text" doc:"the total as people read it"`
-	Count      int                `json:"count" doc:"of what is behind it"`
-	Detail     string             `json:"detail" doc:"count, statistics and spread in words"`
+	Total      *float64           `json:"total" doc:"null if there is no data"`
+	Text       string             `json:"text" doc:"the formatted total"`
+	Count      int                `json:"count" doc:"the number of data points"`
+	Detail     string             `json:"detail" doc:"count, statistics and distribution as text"`
 	Statistics map[string]float64 `json:"statistics,omitempty" doc:"median, mean, p90"`
-	Spread     []int              `json:"spread,omitempty" doc:"of a survey: how often each mark was given, the lowest first"`
-	Before     *ReportRow         `json:"before,omitempty" doc:"the total of the period before"`
+	Spread     []int              `json:"spread,omitempty" doc:"for a survey: how often each rating was given, lowest first"`
+	Before     *ReportRow         `json:"before,omitempty" doc:"the total of the previous period"`
 	Better     int                `json:"better" doc:"1: more is better, -1: less is, 0: neither"`
 	From       time.Time          `json:"from,omitzero"`
 	To         time.Time          `json:"to"`
@@ -34,17 +34,17 @@ type Report struct {
 	Period     string             `json:"period" doc:"in words"`
 	By         string             `json:"by" doc:"in words"`
 	Where      []string           `json:"where" doc:"in words"`
-	Ordered    bool               `json:"ordered" doc:"the rows are steps of time or marks"`
-	RowUnit    string             `json:"rowUnit" doc:"by mark, rows count the answers"`
+	Ordered    bool               `json:"ordered" doc:"the rows are time intervals or ratings"`
+	RowUnit    string             `json:"rowUnit" doc:"the unit of the rows; rows by rating count the answers"`
 	Rows       []ReportRow        `json:"rows"`
-	Notes      []string           `json:"notes,omitempty" doc:"what is left out"`
+	Notes      []string           `json:"notes,omitempty" doc:"data that is not included, and why"`
 	Definition string             `json:"definition,omitempty"`
 	Records    []ReportRecord     `json:"records,omitempty"`
 
-	asked *metrics.Question
+	query *metrics.Question
 }
 
-// ReportRow is the figure of those with one key.
+// ReportRow is the metric's value for one group.
 type ReportRow struct {
 	Key   string   `json:"key"`
 	Label string   `json:"label"`
@@ -53,14 +53,14 @@ type ReportRow struct {
 	Count int      `json:"count"`
 }
 
-// ReportRecord is a record behind a figure.
+// ReportRecord is a record that contributes to a metric.
 type ReportRecord struct {
 	Record api.LinkedView `json:"record"`
 	At     time.Time      `json:"at"`
-	Text   string         `json:"text" doc:"what it adds"`
+	Text   string         `json:"text" doc:"its contribution"`
 }
 
-// Asking says of which records and which time a figure is.
+// ReportParams selects the period, grouping and filters of a report.
 type Asking struct {
 	Period    string   `query:"period" doc:"such as 30d or last_month, see /reports; left out: all"`
 	From      string   `query:"from" doc:"included: 2026-03-01, today-7, or RFC 3339"`
@@ -70,12 +70,12 @@ type Asking struct {
 	Statistic string   `query:"statistic" enum:"median,mean,p90" doc:"of times; left out: median"`
 }
 
-// Tracing says which of the records behind a figure are wanted.
+// DrillDown selects the contributing records to return with a report.
 type Tracing struct {
 	Explain bool   `query:"explain" doc:"adds the definition and the records"`
 	Row     string `query:"row" doc:"the key of the row whose records these are"`
 	Offset  int    `query:"offset" minimum:"0"`
-	Limit   int    `query:"limit" minimum:"0" doc:"of the records; 0: all"`
+	Limit   int    `query:"limit" minimum:"0" doc:"the maximum number of records; 0 for all"`
 }
 
 type reportInput struct {
@@ -85,13 +85,13 @@ type reportInput struct {
 	Tracing
 }
 
-// FigureList is what can be asked for.
+// MetricList lists the available metrics and periods.
 type FigureList struct {
 	Figures []FigureView `json:"figures"`
 	Periods []api.Choice `json:"periods"`
 }
 
-// FigureView describes one.
+// MetricView describes a metric.
 type FigureView struct {
 	Name       string       `json:"name"`
 	Label      string       `json:"label"`
@@ -103,11 +103,11 @@ type FigureView struct {
 }
 
 func (s routes) registerReports(router huma.API) {
-	api.Handle(router, http.MethodGet, "/reports", "list-figures", "The figures with their definitions", api.WithReading(s.Server, api.Localized(figures)))
-	api.Handle(router, http.MethodGet, "/reports/{name}", "report", "A figure. Days are those of the site unless zone says otherwise", api.WithReading(s.Server, api.Localized(report)))
+	api.Handle(router, http.MethodGet, "/reports", "list-figures", "The figures with their definitions", api.WithReading(s.Server, api.Localized(listMetrics)))
+	api.Handle(router, http.MethodGet, "/reports/{name}", "report", "A figure. Days are those of the site unless zone says otherwise", api.WithReading(s.Server, api.Localized(getReport)))
 }
 
-func figures(_ context.Context, r *api.Reading, _ *api.Reader, reader api.Localizer) (list FigureList, err error) {
+func listMetrics(_ context.Context, r *api.Reading, _ *api.Reader, reader api.Localizer) (list FigureList, err error) {
 	for _, f := range knownMetrics(r) {
 		view := FigureView{Name: f.Name, Label: reader.Translate(f.Label), Unit: f.Unit, Definition: reader.Translate(f.Definition)}
 		view.Timed, view.Periodic = f.Timed(), !f.Ahead()
@@ -122,88 +122,88 @@ func figures(_ context.Context, r *api.Reading, _ *api.Reader, reader api.Locali
 	return list, nil
 }
 
-func report(ctx context.Context, r *api.Reading, in *reportInput, reader api.Localizer) (Report, error) {
+func getReport(ctx context.Context, r *api.Reading, in *reportInput, reader api.Localizer) (Report, error) {
 	if err := checkReportOptions(knownMetrics(r), in.Name, in.Asking, in.Tracing); err != nil {
 		return Report{}, err
 	}
 	return ComputeReport(ctx, r, in.Name, in.Asking, in.Tracing, reader)
 }
 
-// reckoning is one figure on its way from question to report.
-type reckoning struct {
+// reportBuilder holds the state of computing one report.
+type reportBuilder struct {
 	*api.Reading
 	q      metrics.Question
 	reader api.Localizer
 	report Report
 	// recordedSince is the instant from which each service has availability data.
 	recordedSince map[record.ID]time.Time
-	unread        error // the first history that could not be read
+	historyErr    error // the first error from reading a history
 }
 
-// ComputeReport is the one way to a figure, for screens, scripts, papers and targets.
-func ComputeReport(ctx context.Context, r *api.Reading, name string, asking Asking, tracing Tracing, reader api.Localizer) (Report, error) {
+// ComputeReport computes a metric. Screens, scripts, PDFs and targets all use it, so their results agree.
+func ComputeReport(ctx context.Context, r *api.Reading, name string, params Asking, drillDown Tracing, reader api.Localizer) (Report, error) {
 	f, err := knownMetrics(r).Called(name)
 	if err != nil {
 		return Report{}, err
 	}
-	k := &reckoning{Reading: r, reader: reader, q: metrics.Question{Figure: f, Now: r.AsOf, Statistic: asking.Statistic}}
+	k := &reportBuilder{Reading: r, reader: reader, q: metrics.Question{Figure: f, Now: r.AsOf, Statistic: params.Statistic}}
 	k.recordedSince = map[record.ID]time.Time{}
-	k.report = Report{Name: f.Name, Label: reader.Translate(f.Label), Unit: f.Unit, Better: f.Better, Where: []string{}, Rows: []ReportRow{}, asked: &k.q}
+	k.report = Report{Name: f.Name, Label: reader.Translate(f.Label), Unit: f.Unit, Better: f.Better, Where: []string{}, Rows: []ReportRow{}, query: &k.q}
 	k.report.Zone = reader.Location.String()
-	if err := k.choosePeriod(asking); err != nil {
+	if err := k.applyPeriod(params); err != nil {
 		return Report{}, err
 	}
-	unread := r.Tally.With(ctx, func(kept *metrics.Facts) { err = k.answer(kept, asking, tracing) })
-	return k.report, cmp.Or(unread, k.unread, err)
+	cacheErr := r.Tally.With(ctx, func(cached *metrics.Facts) { err = k.compute(cached, params, drillDown) })
+	return k.report, cmp.Or(cacheErr, k.historyErr, err)
 }
 
-func (k *reckoning) answer(kept *metrics.Facts, asking Asking, tracing Tracing) error {
+func (k *reportBuilder) compute(cached *metrics.Facts, params Asking, drillDown Tracing) error {
 	if k.q.Unit == metrics.Money {
-		k.Archived = k.ArchivedAmong(kept, metrics.InputArchived)
+		k.Archived = k.ArchivedAmong(cached, metrics.InputArchived)
 	}
-	if err := k.chooseRows(kept, strings.ToLower(strings.TrimSpace(asking.By))); err != nil {
+	if err := k.applyGrouping(cached, strings.ToLower(strings.TrimSpace(params.By))); err != nil {
 		return err
 	}
-	facts := k.factsFor(&k.q, kept)
-	if err := k.chooseFilters(facts, asking.Where); err != nil {
+	facts := k.factsFor(&k.q, cached)
+	if err := k.applyFilters(facts, params.Where); err != nil {
 		return err
 	}
 	total, rows := k.q.Answer(facts)
 	r := &k.report
-	r.Total, r.Text, r.Count = total.Value, k.text(total.Value, k.q.Unit), total.Count
+	r.Total, r.Text, r.Count = total.Value, k.formatValue(total.Value, k.q.Unit), total.Count
 	r.Notes = append(r.Notes, k.availabilityNotes(facts)...)
 	r.Statistics, r.Spread = total.Statistics, total.Spread
-	r.Detail, r.RowUnit = k.detail(total, facts), k.q.RowUnit()
+	r.Detail, r.RowUnit = k.describeDetail(total, facts), k.q.RowUnit()
 	for _, row := range rows {
-		r.Rows = append(r.Rows, ReportRow{row.Key, k.rowLabel(row.Key), row.Value, k.text(row.Value, r.RowUnit), row.Count})
+		r.Rows = append(r.Rows, ReportRow{row.Key, k.rowLabel(row.Key), row.Value, k.formatValue(row.Value, r.RowUnit), row.Count})
 	}
-	if err := k.checkRow(facts, rows, tracing.Row); err != nil {
+	if err := k.checkRow(facts, rows, drillDown.Row); err != nil {
 		return err
 	}
 	if k.q.Ranked() {
-		orderEquals(r.Rows)
+		sortTiesByLabel(r.Rows)
 	}
 	if !r.From.IsZero() && !k.q.Ahead() {
 		earlier := k.q
 		earlier.Period, earlier.By, earlier.Parts = k.q.Before(), nil, nil
-		before, _ := earlier.Answer(k.factsFor(&earlier, kept))
-		r.Before = &ReportRow{"before", k.reader.Period(earlier.Period), before.Value, k.text(before.Value, k.q.Unit), before.Count}
+		before, _ := earlier.Answer(k.factsFor(&earlier, cached))
+		r.Before = &ReportRow{"before", k.reader.Period(earlier.Period), before.Value, k.formatValue(before.Value, k.q.Unit), before.Count}
 	}
-	if tracing.Explain {
-		r.Definition = k.reader.Translate(k.q.Definition) + " " + k.reader.Translate(lateWork)
-		traces := k.q.Traces(facts, tracing.Row)
-		traces = traces[min(tracing.Offset, len(traces)):]
-		for _, one := range traces[:min(cmp.Or(tracing.Limit, len(traces)), len(traces))] {
-			r.Records = append(r.Records, ReportRecord{k.LinkedView(one.ID), time.UnixMilli(one.At).UTC(), k.traceText(one)})
+	if drillDown.Explain {
+		r.Definition = k.reader.Translate(k.q.Definition) + " " + k.reader.Translate(lateEditsNote)
+		traces := k.q.Traces(facts, drillDown.Row)
+		traces = traces[min(drillDown.Offset, len(traces)):]
+		for _, one := range traces[:min(cmp.Or(drillDown.Limit, len(traces)), len(traces))] {
+			r.Records = append(r.Records, ReportRecord{k.LinkedView(one.ID), time.UnixMilli(one.At).UTC(), k.describeContribution(one)})
 		}
 	}
 	return nil
 }
 
-const lateWork = "Work that was done without a network and arrives later can change past figures."
+const lateEditsNote = "Work that was done without a network and arrives later can change past figures."
 
-// orderEquals puts neighbours that read the same in the order of their names.
-func orderEquals(rows []ReportRow) {
+// sortTiesByLabel sorts adjacent rows with the same displayed value by label.
+func sortTiesByLabel(rows []ReportRow) {
 	for len(rows) > 0 {
 		end := 1
 		for end < len(rows) && rows[end].Text == rows[0].Text {

@@ -35,7 +35,7 @@ func (s reportSection) print(p *pdf.Paper, reader api.Localizer) {
 	p.Table(s.table)
 }
 
-// cells gives it as rows that follow another table on a sheet.
+// cells returns the section as rows to append to another table on a sheet.
 func (s reportSection) cells(reader api.Localizer) [][]tabular.Cell {
 	rows := [][]tabular.Cell{nil, {{Text: reader.Translate(s.heading)}}}
 	if len(s.table.Rows) == 0 {
@@ -51,15 +51,16 @@ func (s reportSection) cells(reader api.Localizer) [][]tabular.Cell {
 	return rows
 }
 
-// concerning gives what tells whether something about some services, for a customer or for nobody, belongs into a report. No customer reads of another.
-func concerning(r *api.Reading, q *metrics.Question) func(customer record.ID, services ...record.ID) bool {
+// relevanceFilter returns a function that reports whether an item belongs in a report, given its customer, if any, and its services. A
+// customer never sees another customer's items.
+func relevanceFilter(r *api.Reading, q *metrics.Question) func(customer record.ID, services ...record.ID) bool {
 	return func(customer record.ID, services ...record.ID) bool {
 		return !slices.ContainsFunc(q.Where, func(f metrics.Filter) bool {
 			switch {
 			case f.Dimension == metrics.Customer && customer != (record.ID{}):
 				return !slices.Contains(f.Keys, customer.String())
 			case f.Dimension == metrics.Customer:
-				f.Keys = servicesOf(r, f.Keys)
+				f.Keys = servicesOfCustomers(r, f.Keys)
 			case f.Dimension != metrics.Service:
 				return false
 			}
@@ -68,33 +69,33 @@ func concerning(r *api.Reading, q *metrics.Question) func(customer record.ID, se
 	}
 }
 
-// happenings gives the targets, outages, changes and improvements of a report's period.
-func happenings(ctx context.Context, r *api.Reading, of *Report, reader api.Localizer) []reportSection {
-	concerns, period := concerning(r, of.asked), of.asked.Period
+// serviceReportSections returns the targets, outages, changes and improvements of a report's period.
+func serviceReportSections(ctx context.Context, r *api.Reading, of *Report, reader api.Localizer) []reportSection {
+	isRelevant, period := relevanceFilter(r, of.query), of.query.Period
 	targets := reader.NewTable("Agreed", "Target", "Value", "Result")
 	for _, state := range r.Shelf.All(reporting.KindTarget, nil) {
-		if concerns(state.Ref(customer.FieldCustomer), state.Ref(trait.FieldService)) {
+		if isRelevant(state.Ref(customer.FieldCustomer), state.Ref(trait.FieldService)) {
 			targets.Rows = append(targets.Rows, targetLine(ctx, r, state, period, reader))
 		}
 	}
 	outages, board := reader.NewTable("Outage", "Services", "Start", "End"), &continuityapi.StatusBoard{At: r.AsOf}
 	continuityapi.FillOutages(r, board, period.From)
 	for _, one := range slices.Concat(board.Current, board.Past) {
-		hit := slices.DeleteFunc(one.Services, func(service api.Ref) bool { return !concerns(record.ID{}, uuid.MustParse(service.ID)) })
+		hit := slices.DeleteFunc(one.Services, func(service api.Ref) bool { return !isRelevant(record.ID{}, uuid.MustParse(service.ID)) })
 		if len(hit) > 0 && one.Start.Before(period.To) && r.InSites(r.Shelf.One(uuid.MustParse(one.Outage.ID))) {
 			outages.Rows = append(outages.Rows, []string{one.Outage.Title, api.JoinTitles(hit), reader.DateTime(one.Start), reader.TimeOfDay(&one.End, one.Start)})
 		}
 	}
 	changes := reader.NewTable("Number", "Title", "Result")
 	for _, state := range r.DatedWithin(change.Change, trait.FieldClosedAt, period) {
-		if code := state.Text(change.FieldCloseCode); code != "" && concerns(record.ID{}, state.Refs(change.FieldServices)...) {
+		if code := state.Text(change.FieldCloseCode); code != "" && isRelevant(record.ID{}, state.Refs(change.FieldServices)...) {
 			result := reader.Translate(r.Label(state.Kind, change.FieldCloseCode, code))
 			changes.Rows = append(changes.Rows, []string{state.Text(trait.FieldNumber), state.Text(trait.FieldTitle), result})
 		}
 	}
 	improved := reader.NewTable("Title", "Before", "Target", "Result")
 	for _, state := range r.DatedWithin(reporting.KindImprovement, trait.FieldClosedAt, period) {
-		if state.Text(trait.FieldStatus) == reporting.Done && concerns(state.Ref(customer.FieldCustomer), state.Ref(trait.FieldService)) {
+		if state.Text(trait.FieldStatus) == reporting.Done && isRelevant(state.Ref(customer.FieldCustomer), state.Ref(trait.FieldService)) {
 			improved.Rows = append(improved.Rows, []string{
 				state.Text(trait.FieldTitle), state.Text(reporting.FieldBaseline), state.Text(reporting.FieldTarget), state.Text(reporting.FieldResult),
 			})
@@ -104,9 +105,9 @@ func happenings(ctx context.Context, r *api.Reading, of *Report, reader api.Loca
 }
 
 func targetLine(ctx context.Context, r *api.Reading, target *record.State, period metrics.Period, reader api.Localizer) []string {
-	asking := QuestionOf(target)
-	asking.From, asking.To = period.From.Format(time.RFC3339), period.To.Format(time.RFC3339)
-	g, verdict := ComputeGauge(ctx, r, target, asking, reader), "–"
+	params := QuestionOf(target)
+	params.From, params.To = period.From.Format(time.RFC3339), period.To.Format(time.RFC3339)
+	g, verdict := ComputeGauge(ctx, r, target, params, reader), "–"
 	if g.Missed() {
 		verdict = "✗ " + reader.Translate("missed")
 	} else if g.Reached != nil {

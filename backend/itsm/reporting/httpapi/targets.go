@@ -16,7 +16,7 @@ import (
 	"holdfast/backend/service/metrics"
 )
 
-// Gauge is the figure that a record asks for, held against its target.
+// Gauge compares the metric that a record specifies with its target.
 type Gauge struct {
 	Record    api.LinkedView `json:"record"`
 	Figure    string         `json:"figure"`
@@ -26,11 +26,11 @@ type Gauge struct {
 	Statistic string         `json:"statistic"`
 	Report    *Report        `json:"report,omitempty"`
 	Target    string         `json:"target"`
-	Reached   *bool          `json:"reached,omitempty" doc:"left out without a target, or without anything to reckon from"`
-	Mistake   string         `json:"mistake,omitempty" doc:"in what the record asks"`
+	Reached   *bool          `json:"reached,omitempty" doc:"absent without a target or without data"`
+	Mistake   string         `json:"mistake,omitempty" doc:"an error in the record's settings"`
 }
 
-// GaugeList are targets, the missed ones first.
+// GaugeList lists targets, missed ones first.
 type GaugeList struct {
 	Targets []Gauge `json:"targets"`
 }
@@ -44,48 +44,49 @@ type measureInput struct {
 }
 
 func (s routes) registerTargets(router huma.API) {
-	api.Handle(router, http.MethodGet, "/targets", "list-targets", "Whether the agreed targets are reached", api.WithReading(s.Server, api.Localized(targets)))
-	api.Handle(router, http.MethodGet, "/records/{id}/gauge", "gauge", "The figure that a record asks for", api.WithReading(s.Server, api.Localized(gaugeOf)))
-	api.Handle(router, http.MethodPost, "/improvements/{id}/measure", "measure", "Note the present figure as baseline or result", api.WithReading(s.Server, api.Localized(measure)))
+	api.Handle(router, http.MethodGet, "/targets", "list-targets", "Whether the agreed targets are reached", api.WithReading(s.Server, api.Localized(listTargets)))
+	api.Handle(router, http.MethodGet, "/records/{id}/gauge", "gauge", "The figure that a record asks for", api.WithReading(s.Server, api.Localized(getGauge)))
+	api.Handle(router, http.MethodPost, "/improvements/{id}/measure", "measure", "Note the present figure as baseline or result", api.WithReading(s.Server, api.Localized(measureImprovement)))
 }
 
-// ComputeGauge does not fail for what a record asks wrongly, so that one target does not hide the others.
-func ComputeGauge(ctx context.Context, r *api.Reading, state *record.State, asking Asking, reader api.Localizer) Gauge {
+// ComputeGauge evaluates a record's metric against its target. It reports invalid settings in the gauge instead of failing, so that one
+// target does not hide the others.
+func ComputeGauge(ctx context.Context, r *api.Reading, state *record.State, params Asking, reader api.Localizer) Gauge {
 	g := Gauge{
 		Record: r.LinkedView(state.ID), Figure: state.Text(reporting.FieldFigure), Target: state.Text(reporting.FieldTarget),
-		Period: asking.Period, By: asking.By, Where: append([]string{}, asking.Where...), Statistic: asking.Statistic,
+		Period: params.Period, By: params.By, Where: append([]string{}, params.Where...), Statistic: params.Statistic,
 	}
 	if g.Figure == "" {
 		return g
 	}
-	report, err := ComputeReport(ctx, r, g.Figure, asking, Tracing{}, reader)
+	report, err := ComputeReport(ctx, r, g.Figure, params, Tracing{}, reader)
 	if err != nil {
 		g.Mistake = fault.SentenceOf(err)
 		return g
 	}
 	g.Report = &report
-	target, readable := report.asked.Read(g.Target)
-	if readable && report.Total != nil && !countsNothing(ctx, r, &report, asking, reader) {
-		g.Reached = new(report.asked.Reaches(*report.Total, target))
+	target, readable := report.query.Read(g.Target)
+	if readable && report.Total != nil && !isZeroWithoutData(ctx, r, &report, params, reader) {
+		g.Reached = new(report.query.Reaches(*report.Total, target))
 	} else if !readable && g.Target != "" {
 		g.Mistake = reader.Translate("Write the target in the unit of its figure, such as 95 %, 4 h or 20.")
 	}
 	return g
 }
 
-// countsNothing reports whether a count of tickets is zero only because no ticket was created in the period. That is no data, not a
+// isZeroWithoutData reports whether a count of tickets is zero only because no ticket was created in the period. That is no data, not a
 // reached target.
-func countsNothing(ctx context.Context, r *api.Reading, report *Report, asking Asking, reader api.Localizer) bool {
+func isZeroWithoutData(ctx context.Context, r *api.Reading, report *Report, params Asking, reader api.Localizer) bool {
 	if report.Unit != metrics.Count || *report.Total != 0 || report.Better != metrics.Less {
 		return false
 	}
-	created, err := ComputeReport(ctx, r, "created", Asking{Period: asking.Period, From: asking.From, To: asking.To}, Tracing{}, reader)
+	created, err := ComputeReport(ctx, r, "created", Asking{Period: params.Period, From: params.From, To: params.To}, Tracing{}, reader)
 	return err == nil && (created.Total == nil || *created.Total == 0)
 }
 
 func (g *Gauge) Missed() bool { return g.Reached != nil && !*g.Reached }
 
-func targets(ctx context.Context, r *api.Reading, _ *api.Reader, reader api.Localizer) (GaugeList, error) {
+func listTargets(ctx context.Context, r *api.Reading, _ *api.Reader, reader api.Localizer) (GaugeList, error) {
 	list := GaugeList{Targets: []Gauge{}}
 	for _, state := range r.Shelf.All(reporting.KindTarget, nil) {
 		list.Targets = append(list.Targets, ComputeGauge(ctx, r, state, QuestionOf(state), reader))
@@ -94,7 +95,7 @@ func targets(ctx context.Context, r *api.Reading, _ *api.Reader, reader api.Loca
 	return list, nil
 }
 
-func gaugeOf(ctx context.Context, r *api.Reading, in *api.LocalizedByID, reader api.Localizer) (Gauge, error) {
+func getGauge(ctx context.Context, r *api.Reading, in *api.LocalizedByID, reader api.Localizer) (Gauge, error) {
 	state, err := r.FindAny(ctx, in.ID)
 	if err != nil {
 		return Gauge{}, err
@@ -102,7 +103,7 @@ func gaugeOf(ctx context.Context, r *api.Reading, in *api.LocalizedByID, reader 
 	return ComputeGauge(ctx, r, state, QuestionOf(state), reader), nil
 }
 
-func measure(ctx context.Context, r *api.Reading, in *measureInput, reader api.Localizer) (api.RecordView, error) {
+func measureImprovement(ctx context.Context, r *api.Reading, in *measureInput, reader api.Localizer) (api.RecordView, error) {
 	state, err := r.Find(ctx, reporting.KindImprovement, in.ID)
 	if err != nil {
 		return api.RecordView{}, err

@@ -29,24 +29,25 @@ type HandoverView struct {
 	Pending bool      `json:"pending"`
 }
 
-// HandoverList are the notes for whoever works here.
+// HandoverList lists the open handover notes for the user's teams.
 type HandoverList struct {
 	Notes []HandoverView `json:"notes"`
-	Teams []api.Ref      `json:"teams" doc:"the teams of whoever works here, for a new note"`
+	Teams []api.Ref      `json:"teams" doc:"the user's teams, for a new note"`
 }
 
 // AttentionView is an open ticket that the next shift has to look at.
 type AttentionView struct {
 	api.LinkedView
-	Due       *time.Time `json:"due,omitempty" doc:"when its next clock runs out"`
-	HeldUntil *time.Time `json:"heldUntil,omitempty" doc:"when it is taken up again"`
+	Due       *time.Time `json:"due,omitempty" doc:"its next SLA deadline"`
+	HeldUntil *time.Time `json:"heldUntil,omitempty" doc:"when its hold ends"`
 }
 
-// AttentionList are the tickets that the next shift has to look at: what comes in it by time, then what is overdue, the latest first.
+// AttentionList lists the tickets for the next shift: first those that come up during it, by time, then overdue ones, most recent
+// first.
 type AttentionList struct {
 	Tickets     []AttentionView `json:"tickets"`
-	MoreComing  int             `json:"moreComing" doc:"tickets beyond these that are due or taken up again in the shift"`
-	MoreOverdue int             `json:"moreOverdue" doc:"tickets beyond these that are overdue already"`
+	MoreComing  int             `json:"moreComing" doc:"further tickets that are due or come off hold during the shift"`
+	MoreOverdue int             `json:"moreOverdue" doc:"further tickets that are already overdue"`
 }
 
 type attentionInput struct {
@@ -54,11 +55,12 @@ type attentionInput struct {
 	Team  string `query:"team" doc:"the id of a team; left out: every ticket"`
 }
 
-// How many tickets a note begins with. Each sort has room of its own, so that a backlog crowds out nothing that can still be met.
+// The number of tickets of each category in a new note. The limits are separate, so that a backlog cannot crowd out deadlines that can
+// still be met.
 const (
-	heldMax    = 30
-	dueMax     = 30
-	overdueMax = 10
+	maxHeld    = 30
+	maxDue     = 30
+	maxOverdue = 10
 )
 
 func (s routes) registerHandover(router huma.API) {
@@ -108,20 +110,20 @@ func (s routes) listAttention(_ context.Context, in *attentionInput) (*api.Body[
 	if in.Team != "" {
 		wanted[trait.FieldTeam] = []string{in.Team}
 	}
-	var found []attention
+	var found []attentionItem
 	for _, id := range table.Having(wanted) {
 		row, there := table.Row(id)
 		if !there {
 			continue
 		}
 		if held := table.Date(&row, trait.FieldHeldUntil); held != 0 && held <= end {
-			found = append(found, attention{id, held, true})
+			found = append(found, attentionItem{id, held, true})
 		} else if row.Due != 0 && row.Due <= end {
-			found = append(found, attention{id, row.Due, false})
+			found = append(found, attentionItem{id, row.Due, false})
 		}
 	}
 	list := AttentionList{Tickets: []AttentionView{}}
-	found, list.MoreComing, list.MoreOverdue = foremost(found, clock.At(v.Now()))
+	found, list.MoreComing, list.MoreOverdue = selectForHandover(found, clock.At(v.Now()))
 	for _, one := range found {
 		view, at := AttentionView{LinkedView: v.LinkedView(one.ticket)}, one.at.Time()
 		if one.held {
@@ -134,18 +136,18 @@ func (s routes) listAttention(_ context.Context, in *attentionInput) (*api.Body[
 	return api.Respond(list, nil)
 }
 
-// attention is why the next shift has to look at a ticket: it is due then, or its hold is over.
-type attention struct {
+// attentionItem is a ticket with the time at which it is due or its hold ends.
+type attentionItem struct {
 	ticket record.ID
 	at     clock.Stamp
 	held   bool
 }
 
-// foremost chooses what a note has room for, and counts the rest.
-func foremost(found []attention, now clock.Stamp) (chosen []attention, moreComing, moreOverdue int) {
-	earliestFirst := func(a, b attention) int { return cmp.Compare(a.at, b.at) }
+// selectForHandover picks the tickets that fit in a note and counts the rest.
+func selectForHandover(found []attentionItem, now clock.Stamp) (chosen []attentionItem, moreComing, moreOverdue int) {
+	earliestFirst := func(a, b attentionItem) int { return cmp.Compare(a.at, b.at) }
 	slices.SortFunc(found, earliestFirst)
-	var held, due, overdue []attention
+	var held, due, overdue []attentionItem
 	for _, one := range found {
 		switch {
 		case one.held:
@@ -156,9 +158,9 @@ func foremost(found []attention, now clock.Stamp) (chosen []attention, moreComin
 			overdue = append(overdue, one)
 		}
 	}
-	coming := slices.Concat(held[:min(len(held), heldMax)], due[:min(len(due), dueMax)])
+	coming := slices.Concat(held[:min(len(held), maxHeld)], due[:min(len(due), maxDue)])
 	slices.SortStableFunc(coming, earliestFirst)
 	slices.Reverse(overdue)
-	latest := overdue[:min(len(overdue), overdueMax)]
+	latest := overdue[:min(len(overdue), maxOverdue)]
 	return slices.Concat(coming, latest), len(held) + len(due) - len(coming), len(overdue) - len(latest)
 }

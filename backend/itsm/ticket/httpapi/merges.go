@@ -9,15 +9,15 @@ import (
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
-// MergedTicket is a ticket that stands in another one, with whoever waits for its outcome.
+// MergedTicket is a ticket that was merged into another, with its requester and watchers.
 type MergedTicket struct {
 	api.LinkedView
 	Caller   string   `json:"caller,omitempty"`
 	Watchers []string `json:"watchers,omitempty" doc:"by their names"`
 }
 
-// merging shows a ticket with those that are the same matter: the one that it stands in, or those that stand in it, with what was said on them.
-func merging(v *api.Services, state *record.State, view *TicketView) error {
+// addMergeInfo adds to view the ticket into which this one was merged, or the tickets merged into it and their conversations.
+func addMergeInfo(v *api.Services, state *record.State, view *TicketView) error {
 	if into := v.Desk.MergedInto(state); into != (record.ID{}) {
 		linked := v.LinkedView(into)
 		view.MergedInto = &linked
@@ -32,17 +32,17 @@ func merging(v *api.Services, state *record.State, view *TicketView) error {
 }
 
 func mergedTicket(v *api.Services, state *record.State) MergedTicket {
-	view := MergedTicket{LinkedView: v.LinkedView(state.ID), Caller: callerOf(v, state)}
+	view := MergedTicket{LinkedView: v.LinkedView(state.ID), Caller: requesterName(v, state)}
 	for _, watcher := range state.Fields[trait.FieldWatchers].Elements {
 		view.Watchers = append(view.Watchers, v.Ref(watcher.Value.AsRef()).Title)
 	}
 	return view
 }
 
-// callerOf names whoever a ticket is for: a person, or a name as it was written.
-func callerOf(v *api.Services, state *record.State) string {
-	if caller := v.Ref(state.Shown(trait.FieldCaller).AsRef()); caller != nil {
-		return caller.Title
+// requesterName returns the name of a ticket's requester, from their record or as free text.
+func requesterName(v *api.Services, state *record.State) string {
+	if requester := v.Ref(state.Shown(trait.FieldCaller).AsRef()); requester != nil {
+		return requester.Title
 	}
 	return state.Shown(trait.FieldCallerName).AsText()
 }

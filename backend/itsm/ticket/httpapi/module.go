@@ -34,7 +34,7 @@ type routes struct{ *api.Server }
 func register(router huma.API, server *api.Server) {
 	s := routes{server}
 	s.registerHandover(router)
-	s.registerParts(router)
+	s.registerChildTickets(router)
 	s.registerSiteMoves(router)
 	s.registerSLANotices(router)
 	s.registerSLAPreview(router)

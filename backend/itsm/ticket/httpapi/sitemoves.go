@@ -17,18 +17,18 @@ import (
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
-// Place is a site that a ticket can be moved to.
+// MoveTarget is a site to which a ticket can be moved.
 type Place struct {
 	Code string `json:"code"`
 	Name string `json:"name"`
 }
 
-// Places are the sites to which this device may move tickets.
+// MoveTargets lists the sites to which this device can move tickets.
 type Places struct {
 	Places []Place `json:"places"`
 }
 
-// Whereabouts says where a ticket went, or came from.
+// TicketMove names the site to which a ticket was moved, or from which it came.
 type Whereabouts struct {
 	Place
 	Number string   `json:"number,omitempty" doc:"its number there, once it has one"`
@@ -43,21 +43,21 @@ type moveInput struct {
 }
 
 func (s routes) registerSiteMoves(router huma.API) {
-	api.Handle(router, http.MethodGet, "/places", "list-places", "Sites to which this device may move tickets", s.places)
+	api.Handle(router, http.MethodGet, "/places", "list-places", "Sites to which this device may move tickets", s.listMoveTargets)
 	api.Handle(router, http.MethodPost, "/tickets/{id}/move", "move-ticket", "Move a ticket to another site; what is said here later goes after it", s.moveTicket)
 }
 
-func (s routes) places(context.Context, *api.None) (*api.Body[Places], error) {
+func (s routes) listMoveTargets(context.Context, *api.None) (*api.Body[Places], error) {
 	v, err := s.Services("api.places")
 	if err != nil {
 		return nil, err
 	}
-	places, err := places(v)
+	places, err := moveTargets(v)
 	return api.Respond(Places{places}, err)
 }
 
-// places gives the sites that this device is for; a node may send tickets to every site that the organisation knows.
-func places(v *api.Services) ([]Place, error) {
+// moveTargets returns this device's sites. A node can move tickets to every site of the organisation.
+func moveTargets(v *api.Services) ([]Place, error) {
 	device, err := v.Store.View(identity.DeviceRecord(v.Device))
 	if err != nil {
 		return nil, err
@@ -107,7 +107,7 @@ func (s routes) moveTicket(ctx context.Context, in *moveInput) (*api.Body[Ticket
 	if err != nil {
 		return nil, err
 	}
-	places, err := places(v)
+	places, err := moveTargets(v)
 	if err != nil {
 		return nil, err
 	}
@@ -125,13 +125,13 @@ func (s routes) moveTicket(ctx context.Context, in *moveInput) (*api.Body[Ticket
 	return api.Respond(BuildTicketView(ctx, v, state))
 }
 
-// views lets rules read what people see.
-type views struct{ store api.Store }
+// tentativeReader is a record.Reader that includes tentative edits, so that rules see what users see.
+type tentativeReader struct{ store api.Store }
 
 // Committed implements record.Reader.
-func (r views) Committed(id record.ID) (*record.State, error) { return r.store.View(id) }
+func (r tentativeReader) Committed(id record.ID) (*record.State, error) { return r.store.View(id) }
 
-// movedTo says where a ticket went; nil for one that is still here.
+// movedTo returns where a ticket was moved, or nil if it was not.
 func movedTo(v *api.Services, state *record.State) (*Whereabouts, error) {
 	site := sitemove.MovedTo(state)
 	if site == "" {
@@ -142,14 +142,14 @@ func movedTo(v *api.Services, state *record.State) (*Whereabouts, error) {
 		return nil, err
 	}
 	where := &Whereabouts{Place: Place{site, cmp.Or(names[site], site)}, Number: state.Shown(sitemove.FieldMovedAs).AsText()}
-	_, there, err := sitemove.Landing(views{v.Store}, state)
+	_, there, err := sitemove.Landing(tentativeReader{v.Store}, state)
 	if err == nil && there != nil {
 		where.Ticket = v.Ref(there.ID)
 	}
 	return where, err
 }
 
-// movedFrom says where a ticket came from; nil for one that was made here.
+// movedFrom returns where a ticket came from, or nil if it was created at this site.
 func movedFrom(v *api.Services, state *record.State) (*Whereabouts, error) {
 	old, site := sitemove.MovedFrom(state)
 	if old == (record.ID{}) {

@@ -19,52 +19,53 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// ClockNotice is a step to which the running clock of a ticket has come, or the promise that it broke.
+// SLANotice reports that a ticket's running SLA clock reached a warning threshold or was breached.
 type ClockNotice struct {
-	ID     string     `json:"id" doc:"stays the same, so that nobody is told twice"`
+	ID     string     `json:"id" doc:"a stable id, so that clients do not notify twice"`
 	Record api.Ref    `json:"record"`
 	Clock  string     `json:"clock" enum:"first_response,next_update,resolution,approval,agreement"`
-	Label  string     `json:"label" doc:"what people call the clock"`
+	Label  string     `json:"label" doc:"the label of the SLA clock"`
 	Party  string     `json:"party,omitempty" doc:"of an agreement: the team or supplier"`
-	Step   string     `json:"step,omitempty" doc:"such as 75% or 30 minutes before; left out where the promise is broken"`
-	At     time.Time  `json:"at" doc:"when it came to that"`
+	Step   string     `json:"step,omitempty" doc:"the threshold, such as 75% or 30 minutes before; absent for a breach"`
+	At     time.Time  `json:"at" doc:"when the threshold was reached"`
 	Due    *time.Time `json:"due,omitempty"`
 }
 
-// ClockNotices are those that somebody is to take notice of.
+// SLANotices lists the user's SLA notices.
 type ClockNotices struct {
 	Notices []ClockNotice `json:"notices"`
 }
 
-// noticedMax bounds how many tickets are looked at: those that are due first.
-const noticedMax = 100
+// maxNoticeTickets limits the tickets examined. Those due first are kept.
+const maxNoticeTickets = 100
 
 func (s routes) registerSLANotices(router huma.API) {
 	api.Handle(router, http.MethodGet, "/clock-notices", "list-clock-notices",
-		"Whose time is running out or over, of your tickets and of those that nobody in your teams has taken", s.clockNotices)
+		"Whose time is running out or over, of your tickets and of those that nobody in your teams has taken", s.listSLANotices)
 }
 
-func (s routes) clockNotices(_ context.Context, _ *struct{}) (*api.Body[ClockNotices], error) {
+func (s routes) listSLANotices(_ context.Context, _ *struct{}) (*api.Body[ClockNotices], error) {
 	v, err := s.Services("api.clockNotices")
 	if err != nil {
 		return nil, err
 	}
 	all := ClockNotices{Notices: []ClockNotice{}}
-	for _, row := range minded(v) {
+	for _, row := range actorsOpenTickets(v) {
 		state, err := v.Store.View(row.ID)
 		if err != nil {
 			return nil, err
 		}
 		if state != nil {
-			all.Notices = append(all.Notices, noticesOf(v, state)...)
+			all.Notices = append(all.Notices, latestSLANotices(v, state)...)
 		}
 	}
 	slices.SortStableFunc(all.Notices, func(a, b ClockNotice) int { return cmp.Or(api.CompareDeadlines(a.Due, b.Due), a.At.Compare(b.At)) })
 	return api.Respond(all, nil)
 }
 
-// minded gives the open tickets that whoever works here is to look after, by when they are due.
-func minded(v *api.Services) []query.Row {
+// actorsOpenTickets returns the open tickets with a due date that are assigned to the actor or unassigned in the actor's teams,
+// earliest due first.
+func actorsOpenTickets(v *api.Services) []query.Row {
 	table := v.Tables.For(ticket.Incident)
 	open := []string{string(workflow.Open)}
 	ids := table.Having(map[string][]string{query.FacetPhase: open, trait.FieldAssignee: {v.Actor.Person.String()}})
@@ -78,11 +79,11 @@ func minded(v *api.Services) []query.Row {
 		}
 	}
 	slices.SortFunc(rows, func(a, b query.Row) int { return cmp.Compare(a.Due, b.Due) })
-	return rows[:min(len(rows), noticedMax)]
+	return rows[:min(len(rows), maxNoticeTickets)]
 }
 
-// noticesOf gives the newest that was noted of each running clock of a ticket.
-func noticesOf(v *api.Services, state *record.State) []ClockNotice {
+// latestSLANotices returns the newest reminder or breach of each running SLA clock of a ticket.
+func latestSLANotices(v *api.Services, state *record.State) []ClockNotice {
 	reminders, breaches := state.Fields[ticket.FieldReminders].Items, state.Fields[ticket.FieldBreaches].Items
 	if len(reminders)+len(breaches) == 0 {
 		return nil
@@ -99,13 +100,13 @@ func noticesOf(v *api.Services, state *record.State) []ClockNotice {
 			}
 		}
 		for i := range reminders {
-			if r, ok := ticket.ReminderIn(reminders[i].Value); ok && r.Metric == string(c.Metric) && r.Party == c.Party && same(r.Start, c.Start) {
+			if r, ok := ticket.ReminderIn(reminders[i].Value); ok && r.Metric == string(c.Metric) && r.Party == c.Party && sameMillisecond(r.Start, c.Start) {
 				note(&reminders[i], r.Step)
 			}
 		}
 		for i := range breaches {
-			b, untrue, ok := ticket.BreachIn(breaches[i].Value)
-			if ok && !untrue && len(c.Breaches) > 0 && b.Metric == string(c.Metric) && b.Party == c.Party && same(b.Start, c.Start) {
+			b, retracted, ok := ticket.BreachIn(breaches[i].Value)
+			if ok && !retracted && len(c.Breaches) > 0 && b.Metric == string(c.Metric) && b.Party == c.Party && sameMillisecond(b.Start, c.Start) {
 				note(&breaches[i], "")
 			}
 		}
@@ -118,17 +119,17 @@ func noticesOf(v *api.Services, state *record.State) []ClockNotice {
 	return notices
 }
 
-// same compares two instants as records keep them.
-func same(a, b time.Time) bool { return a.UnixMilli() == b.UnixMilli() }
+// sameMillisecond compares two times at the precision with which records store them.
+func sameMillisecond(a, b time.Time) bool { return a.UnixMilli() == b.UnixMilli() }
 
 // describeSLAEntry returns the display text of an SLA reminder or breach.
 func describeSLAEntry(_ *api.Services, _ string, value record.Value) (string, bool) {
 	if reminder, ok := ticket.ReminderIn(value); ok {
 		return cmp.Or(reminder.Party, ClockLabels[reminder.Metric], reminder.Metric) + ": " + reminder.Step, true
 	}
-	if breach, untrue, ok := ticket.BreachIn(value); ok {
+	if breach, retracted, ok := ticket.BreachIn(value); ok {
 		words := cmp.Or(breach.Party, ClockLabels[breach.Metric], breach.Metric) + ": " + breach.Target
-		if untrue {
+		if retracted {
 			words = "✓ " + words
 		}
 		return words, true

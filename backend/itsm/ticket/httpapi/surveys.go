@@ -11,11 +11,11 @@ import (
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
-// Survey is what a ticket's caller said of it.
+// Survey is the requester's satisfaction rating of a ticket.
 type Survey struct {
 	Open   bool           `json:"open" doc:"the ticket is resolved, and can be rated"`
 	Rating *ticket.Rating `json:"rating,omitempty"`
-	By     *api.Ref       `json:"by,omitempty" doc:"the caller, or the agent on whose screen it was given"`
+	By     *api.Ref       `json:"by,omitempty" doc:"the requester, or the agent who entered it"`
 }
 
 type ratingInput struct {
@@ -24,11 +24,11 @@ type ratingInput struct {
 }
 
 func (s routes) registerSurveys(router huma.API) {
-	api.Handle(router, http.MethodGet, "/tickets/{id}/survey", "survey", "What the caller said of a ticket", api.WithReading(s.Server, survey))
+	api.Handle(router, http.MethodGet, "/tickets/{id}/survey", "survey", "What the caller said of a ticket", api.WithReading(s.Server, getSurvey))
 	api.Handle(router, http.MethodPost, "/tickets/{id}/survey", "answer-survey", "Record the requester's rating", api.WithReading(s.Server, answerSurvey))
 }
 
-func survey(ctx context.Context, r *api.Reading, in *api.ByID) (Survey, error) {
+func getSurvey(ctx context.Context, r *api.Reading, in *api.ByID) (Survey, error) {
 	state, err := r.FindAny(ctx, in.ID)
 	if err != nil {
 		return Survey{}, err

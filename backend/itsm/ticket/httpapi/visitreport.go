@@ -17,8 +17,8 @@ import (
 	"holdfast/backend/itsm/ticket/visit"
 )
 
-// photosMax bounds how many photos a report holds.
-const photosMax = 24
+// maxPhotos limits the photos in a report.
+const maxPhotos = 24
 
 func (s routes) registerVisitReport(router huma.API) {
 	api.HandleDownload(router, "/records/{id}/visits/report", "visit-report", "What was done for a record on site, with times, parts, photos and signatures", api.MediaPDF, s.visitReport)
@@ -35,8 +35,8 @@ func (s routes) visitReport(ctx context.Context, in *api.PDFInput) (*huma.Stream
 	}
 	day := v.Now()
 	if len(visits.Visits) > 0 {
-		if first := visits.Visits[0]; begun(&first) != nil {
-			day = *begun(&first)
+		if first := visits.Visits[0]; visitStart(&first) != nil {
+			day = *visitStart(&first)
 		}
 	}
 	p.Title(strings.TrimSpace(reader.Translate("Visit report")+" "+v.NumberOf(state)), visits.Job.Title)
@@ -45,8 +45,8 @@ func (s routes) visitReport(ctx context.Context, in *api.PDFInput) (*huma.Stream
 		p.Heading(reader.Translate("What was reported"))
 		p.Markdown(text, true)
 	}
-	timesOnPaper(p, &visits, reader, day)
-	workOnPaper(v, p, state, &visits, reader)
+	printTimes(p, &visits, reader, day)
+	printWork(v, p, state, &visits, reader)
 	if len(visits.Parts) > 0 {
 		p.Heading(reader.Translate("Parts used"))
 		table := pdf.Table{Headings: []string{reader.Translate("Amount"), reader.Translate("Part")}}
@@ -59,12 +59,13 @@ func (s routes) visitReport(ctx context.Context, in *api.PDFInput) (*huma.Stream
 		}
 		p.Table(table)
 	}
-	photosOnPaper(v, p, state, &visits, reader)
-	signaturesOnPaper(v, p, state, &visits, reader)
+	printPhotos(v, p, state, &visits, reader)
+	printSignatures(v, p, state, &visits, reader)
 	return api.DownloadPDF(v.NumberOf(state)+" "+visits.Job.Title+" "+day.In(reader.Location).Format(time.DateOnly), p)
 }
 
-func begun(one *VisitView) *time.Time {
+// visitStart returns the first recorded time of a visit, or nil.
+func visitStart(one *VisitView) *time.Time {
 	for _, at := range []*time.Time{one.SetOff, one.Arrived, one.Left} {
 		if at != nil {
 			return at
@@ -92,7 +93,7 @@ func jobFacts(visits *JobVisits, reader api.Localizer, day time.Time) []pdf.Fiel
 	}
 	devices := make([]string, 0, len(visits.Devices))
 	for _, one := range visits.Devices {
-		if !one.Presumed { // nobody signs for a guess
+		if !one.Presumed { // a presumed device does not belong on a signed report
 			devices = append(devices, one.Device.Title)
 		}
 	}
@@ -101,7 +102,7 @@ func jobFacts(visits *JobVisits, reader api.Localizer, day time.Time) []pdf.Fiel
 	return facts
 }
 
-func timesOnPaper(p *pdf.Paper, visits *JobVisits, reader api.Localizer, day time.Time) {
+func printTimes(p *pdf.Paper, visits *JobVisits, reader api.Localizer, day time.Time) {
 	p.Heading(reader.Translate("Time on site"))
 	if len(visits.Visits) == 0 {
 		p.Note(reader.Translate("Nobody was there yet."))
@@ -123,37 +124,37 @@ func timesOnPaper(p *pdf.Paper, visits *JobVisits, reader api.Localizer, day tim
 	p.Table(table)
 }
 
-// workOnPaper says what was done: in the words of each technician, or else how the ticket was resolved.
-func workOnPaper(v *api.Services, p *pdf.Paper, state *record.State, visits *JobVisits, reader api.Localizer) {
-	told := slices.DeleteFunc(slices.Clone(visits.Visits), func(one VisitView) bool { return strings.TrimSpace(one.Done) == "" })
+// printWork prints each technician's description of the work, or else the ticket's resolution.
+func printWork(v *api.Services, p *pdf.Paper, state *record.State, visits *JobVisits, reader api.Localizer) {
+	described := slices.DeleteFunc(slices.Clone(visits.Visits), func(one VisitView) bool { return strings.TrimSpace(one.Done) == "" })
 	resolution := state.Shown(trait.FieldResolutionText).AsText()
-	if len(told) == 0 && resolution == "" {
+	if len(described) == 0 && resolution == "" {
 		return
 	}
 	p.Heading(reader.Translate("What was done"))
-	if len(told) == 0 {
+	if len(described) == 0 {
 		p.Markdown(resolution, true)
 	}
-	for _, one := range told {
-		if len(told) > 1 {
+	for _, one := range described {
+		if len(described) > 1 {
 			p.Said(one.Technician.TitleOrEmpty(), "")
 		}
 		p.Markdown(one.Done, true)
 	}
 }
 
-// photosOnPaper shows the pictures that the technicians attached since they set off. What callers sent is theirs.
-func photosOnPaper(v *api.Services, p *pdf.Paper, state *record.State, visits *JobVisits, reader api.Localizer) {
+// printPhotos prints the images that technicians attached after setting off. It omits those from requesters and internal notes.
+func printPhotos(v *api.Services, p *pdf.Paper, state *record.State, visits *JobVisits, reader api.Localizer) {
 	taken := func(f attachment.File) bool {
 		return f.Signer == "" && attachment.Picture(f.Media) && slices.ContainsFunc(visits.Visits, func(one VisitView) bool {
-			at := begun(&one)
+			at := visitStart(&one)
 			return at != nil && one.Technician != nil && one.Technician.ID == f.Origin.Author.String() && !api.OriginTime(f.Origin).Before(at.Truncate(time.Minute))
 		})
 	}
 	var photos []pdf.Picture
 	entries := entryfile.Of(state)
 	for _, file := range attachment.Of(state) {
-		if !entries.Internal(file.ID) && taken(file) && len(photos) < photosMax {
+		if !entries.Internal(file.ID) && taken(file) && len(photos) < maxPhotos {
 			photos = append(photos, v.Picture(&file, file.Name, reader))
 		}
 	}
@@ -163,7 +164,7 @@ func photosOnPaper(v *api.Services, p *pdf.Paper, state *record.State, visits *J
 	}
 }
 
-func signaturesOnPaper(v *api.Services, p *pdf.Paper, state *record.State, visits *JobVisits, reader api.Localizer) {
+func printSignatures(v *api.Services, p *pdf.Paper, state *record.State, visits *JobVisits, reader api.Localizer) {
 	for i, signature := range visits.Signatures {
 		if i == 0 {
 			p.Heading(reader.Translate("Signature"))

@@ -24,28 +24,28 @@ import (
 	"holdfast/backend/service/task"
 )
 
-// Contact is whoever is asked for at a job, and how to reach them.
+// Contact is a contact person with their phone number and email address.
 type Contact struct {
-	Person string `json:"person,omitempty" doc:"their record; left out for somebody whom nobody has added"`
+	Person string `json:"person,omitempty" doc:"the id of their record; absent if they have none"`
 	Name   string `json:"name"`
 	Phone  string `json:"phone,omitempty"`
 	Email  string `json:"email,omitempty"`
 }
 
-// JobView is a ticket or task that a technician goes to.
+// JobView is a ticket or task that needs a site visit.
 type JobView struct {
 	api.LinkedView
 	About   *api.LinkedView `json:"about,omitempty" doc:"the record that a task belongs to"`
-	Start   *time.Time      `json:"start" doc:"when somebody is expected there"`
+	Start   *time.Time      `json:"start" doc:"the planned arrival"`
 	Due     *time.Time      `json:"due"`
-	Place   string          `json:"place" doc:"as the ticket says: a building, a room"`
-	Address string          `json:"address" doc:"of the site"`
+	Place   string          `json:"place" doc:"the ticket's location, such as a building or a room"`
+	Address string          `json:"address" doc:"the site's address"`
 	Contact *Contact        `json:"contact"`
-	Visit   *VisitView      `json:"visit" doc:"the newest visit of whoever works here"`
-	Pending bool            `json:"pending" doc:"something of it waits to be shared"`
+	Visit   *VisitView      `json:"visit" doc:"the user's newest visit"`
+	Pending bool            `json:"pending" doc:"it has edits that are not synced yet"`
 }
 
-// VisitView is the way of one technician to a job, and the work there.
+// VisitView is one technician's travel to a job and work there.
 type VisitView struct {
 	ID         string     `json:"id"`
 	Technician *api.Ref   `json:"technician"`
@@ -55,30 +55,30 @@ type VisitView struct {
 	Left       *time.Time `json:"left"`
 	Travel     int64      `json:"travel" doc:"minutes"`
 	Work       int64      `json:"work" doc:"minutes"`
-	Misordered bool       `json:"misordered,omitempty" doc:"one of the times is before one that it follows"`
+	Misordered bool       `json:"misordered,omitempty" doc:"the times are out of order"`
 	Parts      []string   `json:"parts" doc:"such as 2 × Toner 26X"`
 	Done       string     `json:"done" doc:"what was done"`
-	Pending    bool       `json:"pending" doc:"something of it waits to be shared"`
+	Pending    bool       `json:"pending" doc:"it has edits that are not synced yet"`
 }
 
-// DeviceAtJob is what a job is about, with what was wrong with it last time.
+// DeviceAtJob is an asset that a job concerns, with its previous ticket.
 type DeviceAtJob struct {
 	Device     api.LinkedView  `json:"device"`
 	Last       *api.LinkedView `json:"last" doc:"the newest other ticket about it"`
-	At         *time.Time      `json:"at" doc:"when that was written down"`
-	Resolution string          `json:"resolution" doc:"how that ended"`
-	Presumed   bool            `json:"presumed,omitempty" doc:"the job names no device; its caller has this one in use"`
+	At         *time.Time      `json:"at" doc:"when that ticket was created"`
+	Resolution string          `json:"resolution" doc:"that ticket's resolution"`
+	Presumed   bool            `json:"presumed,omitempty" doc:"the job names no asset, but its requester uses this one"`
 }
 
-// Signature is what a customer signed.
+// Signature is a customer's signature on the visits of a job.
 type Signature struct {
 	Item   string    `json:"item" doc:"the attached picture"`
 	Signer string    `json:"signer"`
 	At     time.Time `json:"at"`
-	Holds  bool      `json:"holds" doc:"the visits that were signed are as they were signed"`
+	Holds  bool      `json:"holds" doc:"the signed visits are unchanged since the signature"`
 }
 
-// JobVisits is all that was done at one job, by everybody who was there.
+// JobVisits combines all visits for one job.
 type JobVisits struct {
 	Job        JobView       `json:"job"`
 	Devices    []DeviceAtJob `json:"devices"`
@@ -86,11 +86,11 @@ type JobVisits struct {
 	Travel     int64         `json:"travel" doc:"minutes of all visits"`
 	Work       int64         `json:"work" doc:"minutes of all visits"`
 	Parts      []string      `json:"parts" doc:"of all visits, added up"`
-	Statement  string        `json:"statement" doc:"what somebody signs who signs now: hand it back with the signature"`
+	Statement  string        `json:"statement" doc:"the statement to sign; send it back with the signature"`
 	Signatures []Signature   `json:"signatures"`
 }
 
-// DayOfJobs are the jobs of whoever works here.
+// DayOfJobs lists the user's jobs.
 type DayOfJobs struct {
 	Today  []JobView `json:"today" doc:"in the order of time and place"`
 	Others []JobView `json:"others" doc:"open ones that are not for today, next due first"`
@@ -112,8 +112,8 @@ func (s routes) registerVisits(router huma.API) {
 	)
 }
 
-// othersMax bounds how many jobs are shown that are not for today.
-const othersMax = 50
+// maxOtherJobs limits the jobs shown that are not for today.
+const maxOtherJobs = 50
 
 func (s routes) listJobs(_ context.Context, in *dayInput) (*api.Body[DayOfJobs], error) {
 	v, err := s.Services("api.listJobs")
@@ -124,11 +124,11 @@ func (s routes) listJobs(_ context.Context, in *dayInput) (*api.Body[DayOfJobs],
 	if err != nil {
 		return nil, err
 	}
-	return api.Respond(day(v, v.Now().In(zone)))
+	return api.Respond(jobsForDay(v, v.Now().In(zone)))
 }
 
-// day sorts the open jobs of whoever works here into those for the day of now and all others.
-func day(v *api.Services, now time.Time) (DayOfJobs, error) {
+// jobsForDay splits the actor's open jobs into those for the day of now and all others.
+func jobsForDay(v *api.Services, now time.Time) (DayOfJobs, error) {
 	day := DayOfJobs{Today: []JobView{}, Others: []JobView{}}
 	midnight := time.Date(now.Year(), now.Month(), now.Day(), 0, 0, 0, 0, now.Location())
 	tomorrow := midnight.AddDate(0, 0, 1)
@@ -142,25 +142,26 @@ func day(v *api.Services, now time.Time) (DayOfJobs, error) {
 			if state == nil || state.Archived {
 				continue
 			}
-			job, err := job(v, state)
+			job, err := jobView(v, state)
 			if err != nil {
 				return day, err
 			}
-			if isFor(&job, midnight, tomorrow) {
+			if isJobForDay(&job, midnight, tomorrow) {
 				day.Today = append(day.Today, job)
 			} else {
 				day.Others = append(day.Others, job)
 			}
 		}
 	}
-	day.Today = inOrder(day.Today)
-	day.Others = inOrder(day.Others)
-	day.Others = day.Others[:min(len(day.Others), othersMax)]
+	day.Today = inRouteOrder(day.Today)
+	day.Others = inRouteOrder(day.Others)
+	day.Others = day.Others[:min(len(day.Others), maxOtherJobs)]
 	return day, nil
 }
 
-// isFor reports whether a job belongs to a day: it is planned or due by its end, or somebody is at it.
-func isFor(job *JobView, midnight, tomorrow time.Time) bool {
+// isJobForDay reports whether a job belongs to a day: it is planned or due by the end of the day, or a visit is under way or ended that
+// day.
+func isJobForDay(job *JobView, midnight, tomorrow time.Time) bool {
 	by := func(at *time.Time) bool { return at != nil && at.Before(tomorrow) }
 	if job.Start != nil {
 		return by(job.Start)
@@ -169,14 +170,14 @@ func isFor(job *JobView, midnight, tomorrow time.Time) bool {
 	return by(job.Due) || begun
 }
 
-func inOrder(jobs []JobView) []JobView {
+func inRouteOrder(jobs []JobView) []JobView {
 	known := func(at *time.Time) time.Time {
 		if at == nil {
 			return time.Time{}
 		}
 		return *at
 	}
-	// What the lists answer has no order of its own.
+	// Table look-ups have no defined order.
 	slices.SortFunc(jobs, func(a, b JobView) int { return cmp.Compare(a.ID, b.ID) })
 	stops := make([]visit.Stop, len(jobs))
 	for i, job := range jobs {
@@ -189,10 +190,10 @@ func inOrder(jobs []JobView) []JobView {
 	return ordered
 }
 
-// job tells of a record what a technician needs to get there.
-func job(v *api.Services, state *record.State) (JobView, error) {
+// jobView returns what a technician needs to get to a job.
+func jobView(v *api.Services, state *record.State) (JobView, error) {
 	job := JobView{LinkedView: v.LinkedView(state.ID), Pending: state.Pending > 0}
-	about := state // where place and caller stand
+	about := state // the record that holds location and requester
 	if parent := state.Shown(task.FieldFor).AsRef(); parent != (record.ID{}) {
 		other, err := v.Store.View(parent)
 		if err != nil {
@@ -213,13 +214,13 @@ func job(v *api.Services, state *record.State) (JobView, error) {
 	job.Place = about.Shown(ticket.FieldLocation).AsText()
 	var err error
 	site := about.Space.Site()
-	if job.Contact, site, err = contact(v, about, site); err != nil {
+	if job.Contact, site, err = jobContact(v, about, site); err != nil {
 		return job, err
 	}
-	if job.Address, err = addressOf(v, site); err != nil {
+	if job.Address, err = siteAddress(v, site); err != nil {
 		return job, err
 	}
-	visits, err := visitsFor(v, state.ID)
+	visits, err := loadVisitViews(v, state.ID)
 	if err != nil {
 		return job, err
 	}
@@ -232,8 +233,8 @@ func job(v *api.Services, state *record.State) (JobView, error) {
 	return job, nil
 }
 
-// contact gives whoever a record is for, and the site where they are; the site given where nobody said.
-func contact(v *api.Services, about *record.State, site string) (*Contact, string, error) {
+// jobContact returns a record's requester or user, and that person's site, which defaults to site.
+func jobContact(v *api.Services, about *record.State, site string) (*Contact, string, error) {
 	who := about.Shown(trait.FieldCaller).AsRef()
 	if who == (record.ID{}) {
 		who = about.Shown(asset.FieldUser).AsRef()
@@ -255,7 +256,7 @@ func contact(v *api.Services, about *record.State, site string) (*Contact, strin
 	return contact, cmp.Or(person.Shown(identity.FieldSite).AsText(), site), nil
 }
 
-func addressOf(v *api.Services, site string) (string, error) {
+func siteAddress(v *api.Services, site string) (string, error) {
 	state, err := v.SiteByCode(site)
 	if state == nil {
 		return "", err
@@ -263,8 +264,8 @@ func addressOf(v *api.Services, site string) (string, error) {
 	return state.Shown(identity.FieldAddress).AsText(), nil
 }
 
-// reportsFor gives the visits for a record, in the order in which they began.
-func reportsFor(v *api.Services, of record.ID) (reports []visit.Report, pending map[record.ID]bool, err error) {
+// loadVisits returns a record's visits in order of their start, and which of them have tentative edits.
+func loadVisits(v *api.Services, of record.ID) (reports []visit.Report, pending map[record.ID]bool, err error) {
 	pending = map[record.ID]bool{}
 	for _, id := range v.Tables.For(visit.Visit).Having(map[string][]string{visit.FieldFor: {of.String()}}) {
 		state, err := v.Store.View(id)
@@ -281,12 +282,12 @@ func reportsFor(v *api.Services, of record.ID) (reports []visit.Report, pending 
 	return reports, pending, nil
 }
 
-func visitsFor(v *api.Services, of record.ID) ([]VisitView, error) {
-	reports, pending, err := reportsFor(v, of)
-	return visits(v, reports, pending), err
+func loadVisitViews(v *api.Services, of record.ID) ([]VisitView, error) {
+	reports, pending, err := loadVisits(v, of)
+	return visitViews(v, reports, pending), err
 }
 
-func visits(v *api.Services, reports []visit.Report, pending map[record.ID]bool) []VisitView {
+func visitViews(v *api.Services, reports []visit.Report, pending map[record.ID]bool) []VisitView {
 	views := make([]VisitView, 0, len(reports))
 	for _, r := range reports {
 		views = append(views, VisitView{
@@ -306,9 +307,9 @@ func (s routes) listVisits(ctx context.Context, in *api.ByID) (*api.Body[JobVisi
 	return api.Respond(jobVisits(v, state))
 }
 
-// allReports gives the visits for a record, for the tickets merged into it, and for the tasks of all of them.
-func allReports(v *api.Services, state *record.State) ([]visit.Report, map[record.ID]bool, error) {
-	reports, pending, err := reportsFor(v, state.ID)
+// loadAllVisits returns the visits of a record, of the tickets merged into it, and of all their tasks.
+func loadAllVisits(v *api.Services, state *record.State) ([]visit.Report, map[record.ID]bool, error) {
+	reports, pending, err := loadVisits(v, state.ID)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -321,7 +322,7 @@ func allReports(v *api.Services, state *record.State) ([]visit.Report, map[recor
 		return nil, nil, err
 	}
 	for _, one := range slices.Concat(merged, tasks) {
-		more, waiting, err := reportsFor(v, one.ID)
+		more, waiting, err := loadVisits(v, one.ID)
 		if err != nil {
 			return nil, nil, err
 		}
@@ -337,26 +338,26 @@ func allReports(v *api.Services, state *record.State) ([]visit.Report, map[recor
 func jobVisits(v *api.Services, state *record.State) (JobVisits, error) {
 	view := JobVisits{Parts: []string{}, Signatures: []Signature{}}
 	var err error
-	if view.Job, err = job(v, state); err != nil {
+	if view.Job, err = jobView(v, state); err != nil {
 		return view, err
 	}
-	if view.Devices, err = devicesAt(v, state); err != nil {
+	if view.Devices, err = jobDevices(v, state); err != nil {
 		return view, err
 	}
-	reports, pending, err := allReports(v, state)
+	reports, pending, err := loadAllVisits(v, state)
 	if err != nil {
 		return view, err
 	}
-	view.Visits = visits(v, reports, pending)
+	view.Visits = visitViews(v, reports, pending)
 	for _, one := range view.Visits {
 		view.Travel, view.Work = view.Travel+one.Travel, view.Work+one.Work
 	}
 	for _, part := range visit.Together(reports) {
 		view.Parts = append(view.Parts, part.String())
 	}
-	view.Statement = visit.Statement(reports, func(r visit.Report) string { return technician(v, r) })
+	view.Statement = visit.Statement(reports, func(r visit.Report) string { return technicianName(v, r) })
 	for _, f := range attachment.Of(state) {
-		if f.Signer != "" && !signedElsewhere(state, f.Origin) {
+		if f.Signer != "" && !isSignedAtFormerSite(state, f.Origin) {
 			view.Signatures = append(view.Signatures, Signature{
 				Item: f.ID.String(), Signer: f.Signer, At: api.OriginTime(f.Origin), Holds: visit.Holds(f.Signed, reports),
 			})
@@ -365,24 +366,25 @@ func jobVisits(v *api.Services, state *record.State) (JobVisits, error) {
 	return view, nil
 }
 
-// signedElsewhere tells a signature that came along with a moved ticket: it is among its files, and the visits that it stands under are at the former site.
-func signedElsewhere(state *record.State, signed record.Origin) bool {
+// isSignedAtFormerSite reports whether a signature came with a moved ticket. The visits that it confirms stay at the former site.
+func isSignedAtFormerSite(state *record.State, signed record.Origin) bool {
 	from, _ := sitemove.MovedFrom(state)
 	return from != (record.ID{}) && signed.On != 0
 }
 
-func technician(v *api.Services, r visit.Report) string {
+func technicianName(v *api.Services, r visit.Report) string {
 	if who := v.Ref(r.Technician); who != nil {
 		return who.Title
 	}
 	return ""
 }
 
-// devicesMax bounds how many devices of a caller are shown where the job names none.
-const devicesMax = 3
+// maxPresumedDevices limits the requester's assets shown if the job names none.
+const maxPresumedDevices = 3
 
-// devicesAt gives what a job is about: the assets that it is linked with, or its record where it is a task; otherwise what its caller has in use.
-func devicesAt(v *api.Services, state *record.State) ([]DeviceAtJob, error) {
+// jobDevices returns the assets linked to a job or, for a task, to its parent. If there are none, it returns the requester's assets in
+// use.
+func jobDevices(v *api.Services, state *record.State) ([]DeviceAtJob, error) {
 	devices := []DeviceAtJob{}
 	parent, err := v.Store.View(state.Shown(task.FieldFor).AsRef())
 	if err != nil {
@@ -410,13 +412,13 @@ func devicesAt(v *api.Services, state *record.State) ([]DeviceAtJob, error) {
 		}
 	}
 	presumed := len(found) == 0
-	if caller := about.Shown(trait.FieldCaller).AsRef(); presumed && caller != (record.ID{}) {
-		found = v.Tables.For(asset.Asset).Having(map[string][]string{asset.FieldUser: {caller.String()}, query.FacetPhase: {string(workflow.Open)}})
+	if requester := about.Shown(trait.FieldCaller).AsRef(); presumed && requester != (record.ID{}) {
+		found = v.Tables.For(asset.Asset).Having(map[string][]string{asset.FieldUser: {requester.String()}, query.FacetPhase: {string(workflow.Open)}})
 		slices.SortFunc(found, func(a, b record.ID) int { return slices.Compare(a[:], b[:]) })
-		found = found[:min(len(found), devicesMax)]
+		found = found[:min(len(found), maxPresumedDevices)]
 	}
 	for _, id := range found {
-		device, err := lastAbout(v, id, state.ID, about.ID)
+		device, err := deviceWithLastTicket(v, id, state.ID, about.ID)
 		if err != nil {
 			return devices, err
 		}
@@ -426,8 +428,8 @@ func devicesAt(v *api.Services, state *record.State) ([]DeviceAtJob, error) {
 	return devices, nil
 }
 
-// lastAbout gives a device with the newest ticket about it that is none of those given.
-func lastAbout(v *api.Services, id record.ID, but ...record.ID) (DeviceAtJob, error) {
+// deviceWithLastTicket returns an asset with its newest linked ticket, ignoring the excluded ones.
+func deviceWithLastTicket(v *api.Services, id record.ID, excluded ...record.ID) (DeviceAtJob, error) {
 	device := DeviceAtJob{Device: v.LinkedView(id)}
 	state, err := v.Store.View(id)
 	if err != nil || state == nil {
@@ -440,7 +442,7 @@ func lastAbout(v *api.Services, id record.ID, but ...record.ID) (DeviceAtJob, er
 	var newest query.Row
 	for _, link := range links {
 		row, listed := v.Tables.Row(link.To)
-		if listed && ticket.Is(row.Kind) && !slices.Contains(but, link.To) && row.Created > newest.Created {
+		if listed && ticket.Is(row.Kind) && !slices.Contains(excluded, link.To) && row.Created > newest.Created {
 			newest = row
 		}
 	}

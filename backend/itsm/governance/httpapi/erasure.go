@@ -14,12 +14,12 @@ import (
 	"holdfast/backend/itsm/governance"
 )
 
-// RemovedPlace names what is to go.
+// ErasureTarget names a field or list entry to erase.
 type RemovedPlace struct {
 	Record string `json:"record"`
 	Field  string `json:"field"`
 	Item   string `json:"item,omitempty"`
-	Former bool   `json:"former,omitempty" doc:"only what the field held before goes; what it holds now stays"`
+	Former bool   `json:"former,omitempty" doc:"erase only the field's former values, and keep the current one"`
 }
 
 type removalsInput struct {
@@ -29,38 +29,39 @@ type removalsInput struct {
 	}
 }
 
-// Removals says how far a removal came.
+// ErasureResult says how many targets were erased.
 type Removals struct {
 	Removed int `json:"removed"`
 }
 
-// offered reports whether people are offered to remove a passage. The code of a site says nothing of a person, and much is found by it.
-func offered(kind string, p *governance.Passage) bool {
+// isErasable reports whether users may erase a passage. A site code is excluded: it says nothing about a person, and many look-ups
+// depend on it.
+func isErasable(kind string, p *governance.Passage) bool {
 	return desk.Removable(kind, p.Field) && p.Field.Name != identity.FieldSite && p.Text() != ""
 }
 
-func mayRemove(r *api.Reading) (bool, error) {
+func canErase(r *api.Reading) (bool, error) {
 	may, err := r.Desk.May(r.Actor.Person, []string{policy.RecordRedact})
 	return may[policy.RecordRedact], err
 }
 
-func removePlaces(ctx context.Context, r *api.Reading, in *removalsInput) (Removals, error) {
-	return removeAll(ctx, r, in.Body.Places, in.Body.Why)
+func erasePersonalData(ctx context.Context, r *api.Reading, in *removalsInput) (Removals, error) {
+	return eraseAll(ctx, r, in.Body.Places, in.Body.Why)
 }
 
-// removeAll removes places in their order. A file goes from the disk with the last record that has it.
-func removeAll(ctx context.Context, r *api.Reading, places []RemovedPlace, why string) (done Removals, err error) {
-	places = slices.Compact(places)
-	shared, err := sharedFiles(ctx, r, places)
+// eraseAll erases the targets in order and stops at the first error. A file is deleted from disk together with its last attachment.
+func eraseAll(ctx context.Context, r *api.Reading, targets []RemovedPlace, why string) (done Removals, err error) {
+	targets = slices.Compact(targets)
+	shared, err := sharedFiles(ctx, r, targets)
 	if err != nil {
 		return done, err
 	}
-	for _, place := range places {
-		entry, err := place.entry()
+	for _, target := range targets {
+		entry, err := target.entry()
 		if err != nil {
 			return done, err
 		}
-		removal := desk.Removal{Field: place.Field, Item: entry.item, Why: why, Sparing: place.Former && place.Item == "" || shared[entry]}
+		removal := desk.Removal{Field: target.Field, Item: entry.item, Why: why, Sparing: target.Former && target.Item == "" || shared[entry]}
 		if _, err := r.Desk.Redact(ctx, r.Actor, entry.record, removal); err != nil {
 			return done, err
 		}
@@ -79,14 +80,14 @@ func (p RemovedPlace) entry() (entry listEntry, err error) {
 	return entry, err
 }
 
-// sharedFiles tells which of some places have a file that stays attached somewhere else.
-func sharedFiles(ctx context.Context, r *api.Reading, places []RemovedPlace) (map[listEntry]bool, error) {
-	if !slices.ContainsFunc(places, func(place RemovedPlace) bool { return place.Field == attachment.Field }) {
+// sharedFiles reports for each target whether its file stays attached somewhere else.
+func sharedFiles(ctx context.Context, r *api.Reading, targets []RemovedPlace) (map[listEntry]bool, error) {
+	if !slices.ContainsFunc(targets, func(target RemovedPlace) bool { return target.Field == attachment.Field }) {
 		return nil, nil
 	}
-	leaving := beingRemoved(r)
-	for _, place := range places {
-		entry, err := place.entry()
+	leaving := pendingErasures(r)
+	for _, target := range targets {
+		entry, err := target.entry()
 		if err != nil {
 			return nil, err
 		}
@@ -110,8 +111,9 @@ func sharedFiles(ctx context.Context, r *api.Reading, places []RemovedPlace) (ma
 	return shared, err
 }
 
-// beingRemoved gives the entries whose removal is not agreed yet. Were they counted as staying, two records could each leave a file to the other.
-func beingRemoved(r *api.Reading) map[listEntry]bool {
+// pendingErasures returns the entries whose erasure is still tentative. If they counted as staying, two records could each keep a file
+// for the other.
+func pendingErasures(r *api.Reading) map[listEntry]bool {
 	entries := map[listEntry]bool{}
 	for _, space := range r.Store.Spaces() {
 		for _, edit := range r.Store.PendingAfter(space, store.PendingCursor{}, r.Store.PendingIn(space)) {

@@ -23,15 +23,15 @@ import (
 
 const opReport = "api.report"
 
-func (k *reckoning) choosePeriod(asking Asking) (err error) {
+func (k *reportBuilder) applyPeriod(params Asking) (err error) {
 	zone := k.reader.Location
 	if k.q.Ahead() {
-		asking = Asking{Period: "today"}
+		params = Asking{Period: "today"}
 	}
-	if k.q.Period, err = metrics.PeriodCalled(cmp.Or(asking.Period, "all"), k.AsOf.In(zone)); err != nil {
+	if k.q.Period, err = metrics.PeriodCalled(cmp.Or(params.Period, "all"), k.AsOf.In(zone)); err != nil {
 		return err
 	}
-	for end, word := range map[*time.Time]string{&k.q.From: asking.From, &k.q.To: asking.To} {
+	for end, word := range map[*time.Time]string{&k.q.From: params.From, &k.q.To: params.To} {
 		if word == "" {
 			continue
 		}
@@ -46,12 +46,12 @@ func (k *reckoning) choosePeriod(asking Asking) (err error) {
 	return nil
 }
 
-func (k *reckoning) chooseRows(kept *metrics.Facts, by string) (err error) {
+func (k *reportBuilder) applyGrouping(cached *metrics.Facts, by string) (err error) {
 	switch {
 	case by == "":
 	case metrics.IsStep(by):
 		if k.q.From.IsZero() {
-			k.q.From = metrics.Beginning(k.factsFor(&k.q, kept), k.q.Of, k.q.To)
+			k.q.From = metrics.Beginning(k.factsFor(&k.q, cached), k.q.Of, k.q.To)
 		}
 		k.report.By, k.report.Ordered = k.reader.Translate("Period"), true
 		k.q.Parts, err = k.q.Period.Parts(by)
@@ -60,7 +60,7 @@ func (k *reckoning) chooseRows(kept *metrics.Facts, by string) (err error) {
 		if err != nil {
 			return err
 		}
-		if d == metrics.Customer && k.ofServices() {
+		if d == metrics.Customer && k.isPerService() {
 			return fault.New(fault.Invalid, opReport, "Customers share their services. Filter by one customer, and group by service.")
 		}
 		k.q.By, k.report.By, k.report.Ordered = &d, k.reader.Translate(d.Label()), d == metrics.Mark
@@ -71,12 +71,12 @@ func (k *reckoning) chooseRows(kept *metrics.Facts, by string) (err error) {
 	return err
 }
 
-// ofServices reports whether the figure knows customers only by the services that they use.
-func (k *reckoning) ofServices() bool {
+// isPerService reports whether the metric relates to customers only through the services that they use.
+func (k *reportBuilder) isPerService() bool {
 	return slices.Contains([]metrics.Happening{metrics.Up, metrics.Measured, metrics.Changed}, k.q.Of)
 }
 
-func (k *reckoning) chooseFilters(facts *metrics.Facts, conditions []string) error {
+func (k *reportBuilder) applyFilters(facts *metrics.Facts, conditions []string) error {
 	wanted := map[metrics.Dimension][]string{}
 	for _, condition := range conditions {
 		at := strings.IndexAny(condition, "=:")
@@ -87,7 +87,7 @@ func (k *reckoning) chooseFilters(facts *metrics.Facts, conditions []string) err
 		if err != nil {
 			return err
 		}
-		keys, err := k.keysMeant(facts, d, cmp.Or(strings.TrimSpace(condition[at+1:]), metrics.None))
+		keys, err := k.resolveKeys(facts, d, cmp.Or(strings.TrimSpace(condition[at+1:]), metrics.None))
 		if err != nil {
 			return err
 		}
@@ -95,8 +95,8 @@ func (k *reckoning) chooseFilters(facts *metrics.Facts, conditions []string) err
 		k.report.Where = append(k.report.Where, k.filterLabel(d, keys))
 	}
 	for d, keys := range wanted {
-		if d == metrics.Customer && k.ofServices() {
-			d, keys = metrics.Service, servicesOf(k.Reading, keys)
+		if d == metrics.Customer && k.isPerService() {
+			d, keys = metrics.Service, servicesOfCustomers(k.Reading, keys)
 		} else if d == metrics.Customer {
 			k.q.Customers = k.customerKeys()
 		}
@@ -108,14 +108,15 @@ func (k *reckoning) chooseFilters(facts *metrics.Facts, conditions []string) err
 	return nil
 }
 
-// kindsNamed gives the kind of record that the keys of a dimension are ids of.
-var kindsNamed = map[metrics.Dimension]string{
+// kindByDimension maps each dimension whose keys are record ids to the kind of those records.
+var kindByDimension = map[metrics.Dimension]string{
 	metrics.Service: catalog.Service, metrics.Team: identity.Team, metrics.Assignee: identity.Person, metrics.Caller: identity.Person, metrics.Customer: customer.Customer,
 }
 
-// keysMeant takes a key or what people call it. A word that means nothing is refused: a slip of the keys must not look like a figure of 0.
-func (k *reckoning) keysMeant(facts *metrics.Facts, d metrics.Dimension, word string) (keys []string, err error) {
-	switch kind := kindsNamed[d]; {
+// resolveKeys returns the keys that a filter value matches, by key or label. It rejects an unknown value, so that a typo does not look
+// like a result of 0.
+func (k *reportBuilder) resolveKeys(facts *metrics.Facts, d metrics.Dimension, word string) (keys []string, err error) {
+	switch kind := kindByDimension[d]; {
 	case word == metrics.None || k.HasRecord(word):
 		return []string{word}, nil
 	case word == "me" && kind == identity.Person:
@@ -128,7 +129,7 @@ func (k *reckoning) keysMeant(facts *metrics.Facts, d metrics.Dimension, word st
 		}
 	}
 	for _, former := range k.Archived {
-		if former.Kind == kindsNamed[d] && (former.ID.String() == word || strings.EqualFold(former.Text(trait.FieldTitle), word)) {
+		if former.Kind == kindByDimension[d] && (former.ID.String() == word || strings.EqualFold(former.Text(trait.FieldTitle), word)) {
 			return []string{former.ID.String()}, nil
 		}
 	}
@@ -153,7 +154,7 @@ func (k *reckoning) keysMeant(facts *metrics.Facts, d metrics.Dimension, word st
 	return keys, nil
 }
 
-func servicesOf(r *api.Reading, customers []string) (services []string) {
+func servicesOfCustomers(r *api.Reading, customers []string) (services []string) {
 	for _, candidate := range r.Shelf.All(customer.Customer, nil) {
 		if slices.Contains(customers, candidate.ID.String()) {
 			services = append(services, uuid.UUIDs(candidate.Refs(customer.FieldServices)).Strings()...)
@@ -162,16 +163,16 @@ func servicesOf(r *api.Reading, customers []string) (services []string) {
 	return services
 }
 
-// customerKeys maps the caller of a fact to its customer. A charge names the customer itself, which may be archived by now.
-func (k *reckoning) customerKeys() map[string]string {
+// customerKeys maps the requester of a fact to its customer. A charge names the customer itself, which may be archived by now.
+func (k *reportBuilder) customerKeys() map[string]string {
 	if k.q.Of == metrics.Charged {
 		return customer.CustomersOf(k.AllWithArchived(customer.Customer), nil)
 	}
-	return customersOf(k.Reading)
+	return customersByPerson(k.Reading)
 }
 
-// customersOf gives each person's customer. People are read only where a customer goes by department or domain.
-func customersOf(r *api.Reading) map[string]string {
+// customersByPerson returns each person's customer. It loads people only if a customer is defined by department or domain.
+func customersByPerson(r *api.Reading) map[string]string {
 	return api.Memo(r, func() customerByPerson {
 		customers := r.Shelf.All(customer.Customer, nil)
 		var persons []*record.State
@@ -185,16 +186,16 @@ func customersOf(r *api.Reading) map[string]string {
 // customerByPerson maps the id of a person to the id of their customer.
 type customerByPerson map[string]string
 
-// QuestionOf gives the question that a record asks of a figure.
+// ReportParamsOf returns the report parameters stored in a record, such as a target or a saved report.
 func QuestionOf(state *record.State) Asking {
-	asking := Asking{
+	params := Asking{
 		Period: cmp.Or(state.Text(reporting.FieldPeriod), state.Text(reporting.FieldSchedule), "30d"), By: state.Text(reporting.FieldBy),
 		Statistic: state.Text(reporting.FieldStatistic), Where: state.Texts(reporting.FieldWhere),
 	}
 	for _, d := range []metrics.Dimension{metrics.Service, metrics.Customer, metrics.Team} {
 		if id := state.Ref(d.Name()); id != (record.ID{}) {
-			asking.Where = append(asking.Where, d.Name()+"="+id.String())
+			params.Where = append(params.Where, d.Name()+"="+id.String())
 		}
 	}
-	return asking
+	return params
 }

@@ -11,17 +11,17 @@ import (
 	"holdfast/backend/format/tabular"
 )
 
-type stocktakeFile struct {
+type stocktakeExportInput struct {
 	api.ByID
 	api.TableFile
 }
 
-func (s routes) exportStocktake(ctx context.Context, in *stocktakeFile) (*huma.StreamResponse, error) {
+func (s routes) exportStocktake(ctx context.Context, in *stocktakeExportInput) (*huma.StreamResponse, error) {
 	v, state, err := s.LoadRecord(ctx, "api.exportStocktake", in.ID)
 	if err != nil {
 		return nil, api.ProblemFrom(err)
 	}
-	c, err := counting(v, state)
+	c, err := loadTally(v, state)
 	if err != nil {
 		return nil, api.ProblemFrom(err)
 	}

@@ -22,49 +22,50 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// Aftermath is what followed a change.
+// ChangeOutcome lists the incidents that followed a change, and its review deadline.
 type Aftermath struct {
-	Suspects []api.LinkedView `json:"suspects" doc:"the first 20 incidents on what it touched, from its start until three days after its end"`
+	Suspects []api.LinkedView `json:"suspects" doc:"the first 20 incidents on impacted records, from its start until three days after its end"`
 	More     int              `json:"more" doc:"how many further ones there are"`
 	Caused   int              `json:"caused" doc:"incidents that are linked as caused by it"`
-	ReviewBy *time.Time       `json:"reviewBy,omitempty" doc:"of an emergency that waits for its review"`
+	ReviewBy *time.Time       `json:"reviewBy,omitempty" doc:"the deadline, for an emergency change that awaits review"`
 }
 
-// RecentChanges are those that may have caused a ticket.
+// RecentChanges lists the changes that may have caused a ticket.
 type RecentChanges struct {
 	Changes []api.LinkedView `json:"changes"`
 }
 
-// DueReview is an emergency change that has to be looked back on.
+// DueReview is an emergency change that needs a post-implementation review.
 type DueReview struct {
 	Change api.LinkedView `json:"change"`
 	By     *time.Time     `json:"by"`
 }
 
-// DueReviews are those that somebody answers for.
+// DueReviews lists the reviews for which the user is responsible.
 type DueReviews struct {
-	Reviews []DueReview `json:"reviews" doc:"the first that is due first"`
+	Reviews []DueReview `json:"reviews" doc:"earliest deadline first"`
 }
 
-// TrackRecordView is how changes went.
+// TrackRecordView counts completed and successful changes.
 type TrackRecordView struct {
 	Done       int `json:"done"`
-	Successful int `json:"successful" doc:"closed as successful, also with issues, and cause of no incident"`
+	Successful int `json:"successful" doc:"closed as successful, with or without issues, and not the cause of any incident"`
 }
 
 type successInput struct {
 	Days int `query:"days" minimum:"1" maximum:"3660" default:"90" doc:"how far back their planned end may be"`
 }
 
-func (s routes) registerAftermath(router huma.API) {
-	api.Handle(router, http.MethodGet, "/changes/{id}/aftermath", "get-aftermath", "Incidents that a change may have caused", s.aftermath)
-	api.Handle(router, http.MethodGet, "/tickets/{id}/recent-changes", "list-recent-changes", "Changes that may have caused a ticket", s.recentChanges)
-	api.Handle(router, http.MethodGet, "/changes/reviews", "list-due-reviews", "Your emergency changes that wait for their review", s.dueReviews)
-	api.Handle(router, http.MethodGet, "/changes/success", "change-success", "How many changes were a success", s.changeSuccess)
+func (s routes) registerOutcomes(router huma.API) {
+	api.Handle(router, http.MethodGet, "/changes/{id}/aftermath", "get-aftermath", "Incidents that a change may have caused", s.getChangeOutcome)
+	api.Handle(router, http.MethodGet, "/tickets/{id}/recent-changes", "list-recent-changes", "Changes that may have caused a ticket", s.listRecentChanges)
+	api.Handle(router, http.MethodGet, "/changes/reviews", "list-due-reviews", "Your emergency changes that wait for their review", s.listDueReviews)
+	api.Handle(router, http.MethodGet, "/changes/success", "change-success", "How many changes were a success", s.getSuccessRate)
 }
 
-// carriedOut gives when the work on a change began and ended: by its history, or as planned where it was done elsewhere. Zero: it has not begun.
-func carriedOut(ctx context.Context, v *api.Services, state *record.State) (began, ended clock.Stamp, err error) {
+// implementationPeriod returns when the implementation of a change began and ended, according to its history. For a change that was
+// implemented outside Holdfast, it uses the planned times. Both are zero if it has not begun.
+func implementationPeriod(ctx context.Context, v *api.Services, state *record.State) (began, ended clock.Stamp, err error) {
 	rows, err := v.Store.History(ctx, state.ID)
 	for _, row := range rows {
 		switch {
@@ -80,18 +81,18 @@ func carriedOut(ctx context.Context, v *api.Services, state *record.State) (bega
 		return start, max(start, state.Shown(trait.FieldEnd).AsInstant()), err
 	}
 	if began != 0 && start != 0 {
-		began = min(began, start) // people press Begin late
+		began = min(began, start) // users often record the start late
 	}
 	return began, ended, err
 }
 
-// hitBy gives the assets and services of a change, with all that hangs on them.
-func hitBy(v *api.Services, state *record.State) []record.ID {
+// impactedRecords returns the assets and services of a change, and everything that depends on them.
+func impactedRecords(v *api.Services, state *record.State) []record.ID {
 	return impact.Reach(state.Refs(change.FieldAssets, change.FieldServices), impact.Breaks, v.Tables.Relations)
 }
 
-// troubled gives the service and the other records that a ticket is about; none once a change is known to have caused it.
-func troubled(v *api.Services, state *record.State) ([]record.ID, error) {
+// affectedItems returns the services and assets that a ticket refers to. It returns none if a change is already linked as the cause.
+func affectedItems(v *api.Services, state *record.State) ([]record.ID, error) {
 	links, err := v.Desk.Links(state)
 	var about []record.ID
 	for _, one := range append(links, desk.Linked{To: state.Shown(trait.FieldService).AsRef()}) {
@@ -106,16 +107,16 @@ func troubled(v *api.Services, state *record.State) ([]record.ID, error) {
 	return about, err
 }
 
-// suspectsShown bounds the incidents that are proposed at once.
-const suspectsShown = 20
+// maxSuspects limits the incidents suggested as caused by a change.
+const maxSuspects = 20
 
-func (s routes) aftermath(ctx context.Context, in *api.ByID) (*api.Body[Aftermath], error) {
-	v, state, err := s.change(ctx, "api.aftermath", in.ID)
+func (s routes) getChangeOutcome(ctx context.Context, in *api.ByID) (*api.Body[Aftermath], error) {
+	v, state, err := s.loadChange(ctx, "api.aftermath", in.ID)
 	if err != nil {
 		return nil, err
 	}
-	view := Aftermath{Suspects: []api.LinkedView{}, Caused: incidentsCausedBy(v, state.ID), ReviewBy: reviewBy(v, state)}
-	began, ended, err := carriedOut(ctx, v, state)
+	view := Aftermath{Suspects: []api.LinkedView{}, Caused: incidentsCausedBy(v, state.ID), ReviewBy: reviewDeadline(v, state)}
+	began, ended, err := implementationPeriod(ctx, v, state)
 	if err != nil || began == 0 {
 		return api.Respond(view, err)
 	}
@@ -125,21 +126,21 @@ func (s routes) aftermath(ctx context.Context, in *api.ByID) (*api.Body[Aftermat
 	if err != nil {
 		return nil, err
 	}
-	hit := map[record.ID]bool{}
-	for _, id := range hitBy(v, state) {
-		hit[id] = true
+	impacted := map[record.ID]bool{}
+	for _, id := range impactedRecords(v, state) {
+		impacted[id] = true
 	}
 	for _, id := range incidents {
 		one, err := v.Store.View(id)
 		var about []record.ID
 		if err == nil && one != nil && one.Kind == ticket.Incident {
-			about, err = troubled(v, one)
+			about, err = affectedItems(v, one)
 		}
 		switch {
 		case err != nil:
 			return nil, err
-		case !slices.ContainsFunc(about, func(thing record.ID) bool { return hit[thing] }):
-		case len(view.Suspects) < suspectsShown:
+		case !slices.ContainsFunc(about, func(thing record.ID) bool { return impacted[thing] }):
+		case len(view.Suspects) < maxSuspects:
 			view.Suspects = append(view.Suspects, v.LinkedView(id))
 		default:
 			view.More++
@@ -148,13 +149,13 @@ func (s routes) aftermath(ctx context.Context, in *api.ByID) (*api.Body[Aftermat
 	return api.Respond(view, nil)
 }
 
-func (s routes) recentChanges(ctx context.Context, in *api.ByID) (*api.Body[RecentChanges], error) {
+func (s routes) listRecentChanges(ctx context.Context, in *api.ByID) (*api.Body[RecentChanges], error) {
 	v, state, err := s.LoadRecord(ctx, "api.recentChanges", in.ID)
 	if err != nil {
 		return nil, err
 	}
 	found := RecentChanges{Changes: []api.LinkedView{}}
-	about, err := troubled(v, state)
+	about, err := affectedItems(v, state)
 	if err != nil || len(about) == 0 {
 		return api.Respond(found, err)
 	}
@@ -163,7 +164,7 @@ func (s routes) recentChanges(ctx context.Context, in *api.ByID) (*api.Body[Rece
 		needed = append(needed, id.String())
 	}
 	reported, table := state.Created.When(), v.Tables.For(change.Change)
-	for _, id := range changesNaming(v, needed, []string{change.Implement, change.Review, change.Closed}, change.FieldAssets, change.FieldServices) {
+	for _, id := range changesReferencing(v, needed, []string{change.Implement, change.Review, change.Closed}, change.FieldAssets, change.FieldServices) {
 		row, _ := table.Row(id)
 		if row.Edited.Add(change.Aftermath) < reported && !slices.Contains(table.Values(&row, trait.FieldStatus), change.Implement) {
 			continue
@@ -171,7 +172,7 @@ func (s routes) recentChanges(ctx context.Context, in *api.ByID) (*api.Body[Rece
 		one, err := v.Store.View(id)
 		var began, ended clock.Stamp
 		if err == nil && one != nil {
-			began, ended, err = carriedOut(ctx, v, one)
+			began, ended, err = implementationPeriod(ctx, v, one)
 		}
 		if err != nil {
 			return nil, err
@@ -183,8 +184,9 @@ func (s routes) recentChanges(ctx context.Context, in *api.ByID) (*api.Body[Rece
 	return api.Respond(found, nil)
 }
 
-// changesNaming gives the changes in some states that have one of some keys in any of some fields, each once, the newest first.
-func changesNaming(v *api.Services, keys, states []string, fields ...string) []record.ID {
+// changesReferencing returns the changes in the given states that have one of keys in one of fields, newest first and without
+// duplicates.
+func changesReferencing(v *api.Services, keys, states []string, fields ...string) []record.ID {
 	var ids []record.ID
 	for _, field := range fields {
 		ids = append(ids, v.Tables.For(change.Change).Having(map[string][]string{field: keys, trait.FieldStatus: states})...)
@@ -193,8 +195,8 @@ func changesNaming(v *api.Services, keys, states []string, fields ...string) []r
 	return slices.Compact(ids)
 }
 
-// reviewBy gives by when a change has to be reviewed; nil but for an emergency that waits for that.
-func reviewBy(v *api.Services, state *record.State) *time.Time {
+// reviewDeadline returns the review deadline of an emergency change that awaits review, and nil for any other change.
+func reviewDeadline(v *api.Services, state *record.State) *time.Time {
 	end := state.Shown(trait.FieldEnd).AsInstant()
 	if !change.IsEmergency(state.Shown) || state.Shown(trait.FieldStatus).AsText() != change.Review || end == 0 {
 		return nil
@@ -202,19 +204,19 @@ func reviewBy(v *api.Services, state *record.State) *time.Time {
 	return new(changeconfig.Rules(v.Config.Words().Configuration()).ReviewDue(end.Time()))
 }
 
-func (s routes) dueReviews(_ context.Context, _ *api.None) (*api.Body[DueReviews], error) {
+func (s routes) listDueReviews(_ context.Context, _ *api.None) (*api.Body[DueReviews], error) {
 	v, err := s.Services("api.dueReviews")
 	if err != nil {
 		return nil, err
 	}
 	due := DueReviews{Reviews: []DueReview{}}
-	for _, id := range changesNaming(v, []string{v.Actor.Person.String()}, []string{change.Review}, trait.FieldOwner, change.FieldImplementer) {
+	for _, id := range changesReferencing(v, []string{v.Actor.Person.String()}, []string{change.Review}, trait.FieldOwner, change.FieldImplementer) {
 		state, err := v.Store.View(id)
 		if err != nil {
 			return nil, err
 		}
 		if state != nil && change.IsEmergency(state.Shown) {
-			due.Reviews = append(due.Reviews, DueReview{Change: v.LinkedView(id), By: reviewBy(v, state)})
+			due.Reviews = append(due.Reviews, DueReview{Change: v.LinkedView(id), By: reviewDeadline(v, state)})
 		}
 	}
 	slices.SortStableFunc(due.Reviews, func(a, b DueReview) int { return api.CompareDeadlines(a.By, b.By) })
@@ -225,7 +227,7 @@ func incidentsCausedBy(v *api.Services, id record.ID) int {
 	return v.Tables.For(change.Change).Counted(id, new(change.Incidents()))
 }
 
-// trackRecord counts how those of some changes went that say so.
+// trackRecord counts the outcomes of the given changes that have a closure code.
 func trackRecord(v *api.Services, ids []record.ID) (past change.TrackRecord) {
 	table := v.Tables.For(change.Change)
 	for _, id := range ids {
@@ -238,25 +240,26 @@ func trackRecord(v *api.Services, ids []record.ID) (past change.TrackRecord) {
 	return past
 }
 
-// pastOf gives how the last changes went that were done by the same procedure as one, or by the same team: of the two, what speaks more against it.
-func pastOf(v *api.Services, state *record.State) (past change.TrackRecord, by string) {
-	gravest := -1
+// worstTrackRecord compares the recent changes with the same procedure and those by the same team. It returns the worse track record
+// and the field that selected it.
+func worstTrackRecord(v *api.Services, state *record.State) (past change.TrackRecord, by string) {
+	worst := -1
 	for _, same := range [][2]string{
 		{change.FieldProcedure, state.Shown(change.FieldProcedure).AsText()}, {trait.FieldTeam, state.Shown(trait.FieldTeam).AsRef().String()},
 	} {
 		if len(state.Shown(same[0])) == 0 {
 			continue
 		}
-		ids := slices.DeleteFunc(changesNaming(v, same[1:], []string{change.Review, change.Closed}, same[0]), func(id record.ID) bool { return id == state.ID })
+		ids := slices.DeleteFunc(changesReferencing(v, same[1:], []string{change.Review, change.Closed}, same[0]), func(id record.ID) bool { return id == state.ID })
 		one := trackRecord(v, ids[:min(len(ids), change.PastMost)])
-		if answer, known := one.Answer(); known && answer > gravest {
-			past, by, gravest = one, same[0], answer
+		if answer, known := one.Answer(); known && answer > worst {
+			past, by, worst = one, same[0], answer
 		}
 	}
 	return past, by
 }
 
-func (s routes) changeSuccess(_ context.Context, in *successInput) (*api.Body[TrackRecordView], error) {
+func (s routes) getSuccessRate(_ context.Context, in *successInput) (*api.Body[TrackRecordView], error) {
 	v, err := s.Services("api.changeSuccess")
 	if err != nil {
 		return nil, err

@@ -1,0 +1,73 @@
+package httpapi
+
+import (
+	"context"
+	"net/http"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"holdfast/app/api"
+	"holdfast/backend/itsm/ticket"
+	ticketservice "holdfast/backend/itsm/ticket/service"
+)
+
+// ChildTicket is a ticket that is part of another, such as one report of a major incident.
+type PartView struct {
+	api.LinkedView
+	Caller string `json:"caller,omitempty"`
+	Place  string `json:"place,omitempty" doc:"the ticket's location, or else its site"`
+}
+
+// ChildTickets lists the children of a ticket.
+type PartList struct {
+	Parts []PartView `json:"parts"`
+}
+
+type answerPartsInput struct {
+	api.ByID
+	Body struct {
+		Text    string `json:"text" doc:"the reply to the requesters"`
+		Resolve string `json:"resolve,omitempty" doc:"a resolution code with which to resolve them; if omitted, they stay open"`
+		Itself  bool   `json:"itself,omitempty" doc:"include the parent ticket"`
+		Dry     bool   `json:"dry,omitempty" doc:"report what would happen, and change nothing"`
+	}
+}
+
+func (s routes) registerChildTickets(router huma.API) {
+	api.Handle(router, http.MethodGet, "/tickets/{id}/parts", "list-parts", "The tickets that are part of one", s.listChildTickets)
+	api.Handle(router, http.MethodPost, "/tickets/{id}/parts/answer", "answer-parts",
+		"Write to the callers of all open parts of a ticket in one step, and resolve them; undo-changes takes it back", s.replyToChildren)
+}
+
+func (s routes) listChildTickets(ctx context.Context, in *api.ByID) (*api.Body[PartList], error) {
+	v, state, err := s.LoadRecord(ctx, "api.listParts", in.ID)
+	if err != nil {
+		return nil, err
+	}
+	parts, err := ticketservice.Parts(v.Desk, state)
+	if err != nil {
+		return nil, err
+	}
+	list := PartList{Parts: []PartView{}}
+	for _, part := range parts {
+		view := PartView{LinkedView: v.LinkedView(part.ID), Caller: requesterName(v, part), Place: part.Shown(ticket.FieldLocation).AsText()}
+		if view.Place == "" {
+			view.Place = part.Space.Site()
+		}
+		list.Parts = append(list.Parts, view)
+	}
+	return api.Respond(list, nil)
+}
+
+func (s routes) replyToChildren(ctx context.Context, in *answerPartsInput) (*api.Body[api.ManyChanged], error) {
+	v, state, err := s.LoadRecord(ctx, "api.answerParts", in.ID)
+	if err != nil {
+		return nil, err
+	}
+	reply := ticketservice.PartsAnswer{Text: in.Body.Text, Resolve: in.Body.Resolve, Itself: in.Body.Itself}
+	result, err := ticketservice.AnswerParts(ctx, v.Desk, v.Actor, state.ID, reply, in.Body.Dry)
+	if err != nil {
+		return nil, err
+	}
+	return api.Respond(v.BulkResult(result), nil)
+}
