@@ -8,8 +8,9 @@ import (
 	"holdfast/backend/exchange"
 )
 
-// corrected gives a mapping with what people changed in it. For another kind of record the columns are proposed anew.
-func corrected(mapping exchange.TableMapping, by *api.ImportCorrections) (exchange.TableMapping, error) {
+// applyCorrections returns the mapping with the user's corrections. Choosing another kind discards the column mapping, so that it is
+// suggested anew.
+func applyCorrections(mapping exchange.TableMapping, by *api.ImportCorrections) (exchange.TableMapping, error) {
 	if by.Kind != "" && by.Kind != mapping.Kind {
 		mapping = exchange.TableMapping{Kind: by.Kind, Answers: mapping.Answers}
 	}
@@ -17,12 +18,12 @@ func corrected(mapping exchange.TableMapping, by *api.ImportCorrections) (exchan
 		mapping.Key = *by.Key
 	}
 	for column, field := range by.Columns {
-		mapping.Fields = with(mapping.Fields, column, field)
+		mapping.Fields = withEntry(mapping.Fields, column, field)
 	}
 	maps.DeleteFunc(mapping.Fields, func(_, field string) bool { return field == "" })
 	for field, words := range by.Words {
 		for word, key := range words {
-			mapping.Words = with(mapping.Words, field, exchange.Words(with(mapping.Words[field], word, key)))
+			mapping.Words = withEntry(mapping.Words, field, exchange.Words(withEntry(mapping.Words[field], word, key)))
 		}
 	}
 	for about, answer := range by.Answers {
@@ -33,8 +34,8 @@ func corrected(mapping exchange.TableMapping, by *api.ImportCorrections) (exchan
 	return mapping, nil
 }
 
-// with gives a copy of a map with one more entry: mappings that are kept are shared.
-func with[M ~map[string]V, V any](of M, key string, value V) M {
+// withEntry returns a copy of a map with one entry set. Saved mappings are shared and must not be modified.
+func withEntry[M ~map[string]V, V any](of M, key string, value V) M {
 	next := maps.Clone(of)
 	if next == nil {
 		next = M{}

@@ -13,27 +13,27 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// lettersMax is how much of a long text a plan shows.
-const lettersMax = 200
+// textRunesMax is how many characters of a long text a plan shows.
+const textRunesMax = 200
 
-// differences puts into words what a file says otherwise than the records here.
-func (x *Imports) differences(s *exchange.Summary) []api.ImportDifference {
-	var told []api.ImportDifference
-	for _, one := range s.Differences {
-		kind, known := x.config.Kinds().Kind(one.Kind)
+// formatDifferences converts the summary's differences to their API form, with values as display text.
+func (x *Imports) formatDifferences(s *exchange.Summary) []api.ImportDifference {
+	var result []api.ImportDifference
+	for _, difference := range s.Differences {
+		kind, known := x.config.Kinds().Kind(difference.Kind)
 		if !known {
 			continue
 		}
-		field, _ := kind.Field(one.Field)
-		told = append(told, api.ImportDifference{
-			Record: api.Ref{ID: one.Record.String(), Kind: one.Kind, Title: one.Title}, Field: one.Field, Label: field.Label, Type: string(field.Type),
-			Here: x.inWords(s, one.Kind, field, one.Here), There: x.inWords(s, one.Kind, field, one.There), Kept: one.Kept, Day: field.Day,
+		field, _ := kind.Field(difference.Field)
+		result = append(result, api.ImportDifference{
+			Record: api.Ref{ID: difference.Record.String(), Kind: difference.Kind, Title: difference.Title}, Field: difference.Field, Label: field.Label, Type: string(field.Type),
+			Here: x.formatValue(s, difference.Kind, field, difference.Here), There: x.formatValue(s, difference.Kind, field, difference.There), Kept: difference.Kept, Day: field.Day,
 		})
 	}
-	return told
+	return result
 }
 
-func (x *Imports) inWords(s *exchange.Summary, kind string, field record.Definition, value record.Value) string {
+func (x *Imports) formatValue(s *exchange.Summary, kind string, field record.Definition, value record.Value) string {
 	if len(value) == 0 {
 		return ""
 	}
@@ -65,12 +65,13 @@ func (x *Imports) inWords(s *exchange.Summary, kind string, field record.Definit
 		program := asset.ProgramIn(value.AsText())
 		return strings.TrimSpace(program.Name + " " + program.Version)
 	}
-	if letters := []rune(value.AsText()); len(letters) > lettersMax {
-		return string(letters[:lettersMax]) + "…"
+	if letters := []rune(value.AsText()); len(letters) > textRunesMax {
+		return string(letters[:textRunesMax]) + "…"
 	}
 	return value.AsText()
 }
 
+// titleOf returns the title of an existing record, or of one that the import would create.
 func (x *Imports) titleOf(s *exchange.Summary, id record.ID) string {
 	if state, err := x.config.Store.View(id); err == nil && state != nil {
 		if kind, known := x.config.Kinds().Kind(state.Kind); known {

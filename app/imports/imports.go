@@ -1,4 +1,5 @@
-// Package imports runs imports and exports for the API: files come in piece by piece, are planned first, then carried out with progress, and can be cancelled.
+// Package imports runs imports and exports for the API. A file is uploaded in chunks, planned as a dry run, and then imported in the
+// background with progress and cancellation.
 package imports
 
 import (
@@ -33,34 +34,34 @@ type Store interface {
 	History(ctx context.Context, id record.ID) ([]record.Change, error)
 }
 
-// Files are the attached files of this device.
+// Files stores this device's attachments.
 type Files interface {
 	exchange.Keeper
 	exchange.Opener
 }
 
-// Config is what imports need.
+// Config holds the dependencies of Imports.
 type Config struct {
-	Dir   string // for files on their way in; emptied at start
+	Dir   string // holds uploads; emptied at start
 	Store Store
 	Files Files
-	Kinds func() record.Catalogue // as the configuration in force has them
-	// AroundDevices walks through all people, and the assets whose name, tag or serial number is meant. None of them is archived.
-	AroundDevices func(meant func(name string) bool) exchange.Walker
+	Kinds func() record.Catalogue // from the current configuration
+	// DeviceWalker returns a walker over all people and the assets whose name, tag or serial number matches. It omits archived records.
+	AroundDevices func(matches func(name string) bool) exchange.Walker
 	Actor         desk.Actor
 	May           func(permission string) (bool, error)
-	// LogMapping reads a mapping of incident logs, the configuration's own when text is empty, and gives it with its text.
+	// LogMapping parses a mapping for incident logs and returns it with its text. An empty text selects the configured mapping.
 	LogMapping func(text string) (config.Mapping, string, error)
-	// Initial gives the state that a new record of a kind starts in, Asked the fields that a person who makes one is asked for.
+	// Initial returns the initial state of a kind, and RequiredFields the fields that a person must fill in to create a record.
 	Initial func(kind string) string
 	Asked   func(kind string) []string
-	// Choices gives what people can choose in a field of a kind.
+	// Choices returns the options of a choice field.
 	Choices func(kind, field string) []api.Choice
-	// Refusal tells why the group would refuse an import's edit; "": it would not.
+	// Validate returns why the Raft cluster would reject an import's edit, or "" if it would accept it.
 	Refusal func(record.Draft) (string, error)
-	// Phase gives the phase of a state in the life cycle of a kind.
+	// Phase returns the phase of a workflow state.
 	Phase func(kind, state string) string
-	// Kept is the file with the mappings that people used; empty: they are known until the program ends.
+	// MappingsPath is the file of saved mappings. If it is empty, they last only until the program exits.
 	Kept string
 	// Zone returns the site's time zone, in which times without a zone are read.
 	Zone func() *time.Location
@@ -68,22 +69,22 @@ type Config struct {
 	Log  *slog.Logger
 }
 
-// Imports are the imports of this run of the program. Close cancels them and waits.
+// Imports manages the import jobs of this process. Close cancels them and waits.
 type Imports struct {
-	config     Config
-	box        *sealedfile.Box // of the files on their way in
-	ctx        context.Context
-	stop       context.CancelFunc
-	running    sync.WaitGroup
-	mu         sync.Mutex
-	jobs       map[string]*job
-	kept       *keptMappings
-	unattended sync.Mutex // inventories come in one after the other, so that each knows of the devices before it
+	config      Config
+	box         *sealedfile.Box // encrypts the uploads
+	ctx         context.Context
+	stop        context.CancelFunc
+	running     sync.WaitGroup
+	mu          sync.Mutex
+	jobs        map[string]*job
+	mappings    *savedMappings
+	inventoryMu sync.Mutex // serialises inventory imports, so that each sees the devices of the previous ones
 }
 
 // job is one import.
 type job struct {
-	wish     api.ImportWish
+	request  api.ImportWish
 	view     api.Import // guarded by Imports.mu
 	path     string
 	chunks   int
@@ -91,17 +92,17 @@ type job struct {
 	cancel   context.CancelFunc
 	begun    time.Time
 	started  time.Time
-	form     string               // what the file was found to be
-	surveyed *exchange.Survey     // of a table that was planned with the mapping in use
-	refused  map[record.ID]string // records that the plan found would not be taken, with the reason
-	brought  []record.ID          // what the run brought, or found here already; guarded by Imports.mu
+	format   string               // the detected file format
+	survey   *exchange.Survey     // from the plan of a table with the current mapping
+	refused  map[record.ID]string // records that failed validation in the plan, with the reason
+	imported []record.ID          // records that the run imported or found to exist; guarded by Imports.mu
 }
 
-// keyBytes is the length of the key that the incoming files are sealed with.
+// keyBytes is the length of the key that encrypts uploads.
 const keyBytes = 32
 
-// New makes the folder for incoming files ready. They are sealed with a key that this run of the program alone has: what a crash leaves of them says nothing to
-// anybody.
+// New empties the upload folder and loads the saved mappings. Uploads are encrypted with a key that exists only in this process, so
+// files left by a crash are unreadable.
 func New(c Config) (*Imports, error) {
 	const op = "imports.New"
 	if err := errors.Join(os.RemoveAll(c.Dir), os.MkdirAll(c.Dir, 0o700)); err != nil {
@@ -111,7 +112,7 @@ func New(c Config) (*Imports, error) {
 	if _, err := rand.Read(key); err != nil {
 		return nil, err
 	}
-	kept, err := readKept(c.Kept)
+	kept, err := loadMappings(c.Kept)
 	if err != nil {
 		return nil, fault.Wrap(
 			err,
@@ -121,20 +122,20 @@ func New(c Config) (*Imports, error) {
 		)
 	}
 	ctx, stop := context.WithCancel(context.Background())
-	return &Imports{kept: kept, config: c, box: sealedfile.New(key, rand.Reader), ctx: ctx, stop: stop, jobs: map[string]*job{}}, nil
+	return &Imports{mappings: kept, config: c, box: sealedfile.New(key, rand.Reader), ctx: ctx, stop: stop, jobs: map[string]*job{}}, nil
 }
 
-// Close cancels what runs and waits for it. What is imported stays.
+// Close cancels running imports and waits for them. Records already imported remain.
 func (x *Imports) Close() error {
 	x.stop()
 	x.running.Wait()
 	return os.RemoveAll(x.config.Dir)
 }
 
-// jobsMax bounds the imports that one run of the program remembers.
+// jobsMax bounds the number of jobs kept in memory.
 const jobsMax = 64
 
-// Begin announces a file.
+// Begin creates an import job that is ready to receive the file.
 func (x *Imports) Begin(_ context.Context, wish api.ImportWish) (api.Import, error) {
 	const op = "imports.Begin"
 	if may, err := x.config.May("ticket.import"); err != nil || !may {
@@ -145,22 +146,22 @@ func (x *Imports) Begin(_ context.Context, wish api.ImportWish) (api.Import, err
 		return api.Import{}, err
 	}
 	j := &job{
-		wish:  wish,
-		begun: x.config.Wall(),
-		path:  filepath.Join(x.config.Dir, id.String()),
-		view:  api.Import{ID: id.String(), Name: wish.Name, State: "receiving"},
+		request: wish,
+		begun:   x.config.Wall(),
+		path:    filepath.Join(x.config.Dir, id.String()),
+		view:    api.Import{ID: id.String(), Name: wish.Name, State: "receiving"},
 	}
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	if len(x.jobs) >= jobsMax && !x.forgetOldest() {
+	if len(x.jobs) >= jobsMax && !x.evictOldest() {
 		return api.Import{}, fault.New(fault.Unavailable, op, "Too many imports run at once. Wait for one of them, or cancel it.")
 	}
 	x.jobs[j.view.ID] = j
 	return j.view, nil
 }
 
-// forgetOldest lets go of the import that was begun first of those that nothing works on.
-func (x *Imports) forgetOldest() bool {
+// evictOldest removes the oldest idle job and reports whether there was one. The caller holds mu.
+func (x *Imports) evictOldest() bool {
 	var oldest *job
 	for _, j := range x.jobs {
 		if !contains([]string{"receiving", "planning", "running"}, j.view.State) && (oldest == nil || j.begun.Before(oldest.begun)) {
@@ -171,7 +172,7 @@ func (x *Imports) forgetOldest() bool {
 		return false
 	}
 	delete(x.jobs, oldest.view.ID)
-	// What stays of the file is sealed, and goes with the next start.
+	// If removal fails, the file is encrypted and the next start deletes it.
 	_ = os.Remove(oldest.path)
 	return true
 }
@@ -185,7 +186,7 @@ func (x *Imports) find(id string) (*job, error) {
 	return nil, fault.New(fault.NotFound, "imports.find", "This import is over or was never begun. Choose the file again.")
 }
 
-// Chunk takes the next piece of the file. A piece that came already is taken as done.
+// Chunk appends the next chunk of the file. A repeated chunk is ignored.
 func (x *Imports) Chunk(_ context.Context, id string, number int, chunk []byte) error {
 	const op = "imports.Chunk"
 	j, err := x.find(id)
@@ -199,10 +200,10 @@ func (x *Imports) Chunk(_ context.Context, id string, number int, chunk []byte) 
 		return nil
 	case number > j.chunks || j.view.State != "receiving":
 		return fault.New(fault.Conflict, op, "The pieces of the file came in the wrong order. Choose the file again.")
-	case j.bytes+int64(len(chunk)) > j.wish.Size:
+	case j.bytes+int64(len(chunk)) > j.request.Size:
 		return fault.New(fault.Invalid, op, "The file is larger than it said at first. Choose it again.")
 	}
-	if err := x.keep(j.path, chunk); err != nil {
+	if err := x.appendChunk(j.path, chunk); err != nil {
 		return fault.Wrap(err, fault.DiskFull, op, "The file cannot be kept while it is read in. Free some space and choose it again.")
 	}
 	j.chunks++
@@ -210,8 +211,8 @@ func (x *Imports) Chunk(_ context.Context, id string, number int, chunk []byte) 
 	return nil
 }
 
-// keep appends a piece to a file on its way in.
-func (x *Imports) keep(path string, chunk []byte) error {
+// appendChunk appends a chunk to an encrypted upload.
+func (x *Imports) appendChunk(path string, chunk []byte) error {
 	file, err := x.box.Extend(path)
 	if err != nil {
 		return err
@@ -219,7 +220,7 @@ func (x *Imports) keep(path string, chunk []byte) error {
 	return errors.Join(file.Append(chunk), file.Close())
 }
 
-// Import tells how far an import is.
+// Import returns the state and progress of an import.
 func (x *Imports) Import(id string) (api.Import, error) {
 	j, err := x.find(id)
 	if err != nil {
@@ -230,7 +231,7 @@ func (x *Imports) Import(id string) (api.Import, error) {
 	return j.view, nil
 }
 
-// Brought gives the records that an import brought, or found here already.
+// ImportedRecords returns the records that an import stored or found to exist.
 func (x *Imports) Brought(id string) ([]record.ID, error) {
 	j, err := x.find(id)
 	if err != nil {
@@ -238,10 +239,10 @@ func (x *Imports) Brought(id string) ([]record.ID, error) {
 	}
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	return j.brought, nil
+	return j.imported, nil
 }
 
-// Cancel stops an import. What is imported stays.
+// Cancel stops an import. Records already imported remain.
 func (x *Imports) Cancel(id string) error {
 	j, err := x.find(id)
 	if err != nil {
@@ -257,23 +258,23 @@ func (x *Imports) Cancel(id string) error {
 	return nil
 }
 
-// Plan reads the whole file and counts what would be done.
+// Plan starts a dry run that reads the whole file and counts what would be done.
 func (x *Imports) Plan(_ context.Context, id, mapping string, corrections api.ImportCorrections) error {
 	corrections.Kind = cmp.Or(corrections.Answers[exchange.QuestionKind], corrections.Kind)
 	return x.start(id, "planning", []string{"receiving", "planned", "failed"}, func(ctx context.Context, j *job) error {
-		j.surveyed = nil
-		source, err := x.source(ctx, j, cmp.Or(mapping, j.view.Mapping), &corrections)
+		j.survey = nil
+		source, err := x.openSource(ctx, j, cmp.Or(mapping, j.view.Mapping), &corrections)
 		if err != nil {
 			return err
 		}
 		defer source.close()
-		if source.surveyed != nil {
-			j.surveyed = source.surveyed
-			x.check(j, source.surveyed.Rows)
+		if source.survey != nil {
+			j.survey = source.survey
+			x.startRowCheck(j, source.survey.Rows)
 		}
 		summary := exchange.NewSummary()
-		if !source.open {
-			summary, err = exchange.Plan(ctx, x.foreseen(j, exchange.Keeping(ctx, source, x.config.Files, true)), x.progress(j))
+		if !source.hasOpenQuestions {
+			summary, err = exchange.Plan(ctx, x.withValidation(j, exchange.Keeping(ctx, source, x.config.Files, true)), x.progress(j))
 		}
 		x.update(j, func(view *api.Import) {
 			view.Plan = x.planOf(&summary)
@@ -285,8 +286,8 @@ func (x *Imports) Plan(_ context.Context, id, mapping string, corrections api.Im
 	})
 }
 
-// foreseen has the items refused that the group would refuse, and notes them for the run.
-func (x *Imports) foreseen(j *job, source exchange.Source) exchange.Source {
+// withValidation rejects the items that the Raft cluster would reject, and remembers them in the job for the run.
+func (x *Imports) withValidation(j *job, source exchange.Source) exchange.Source {
 	j.refused = map[record.ID]string{}
 	return exchange.Refusing(source, func(item *exchange.Item) (string, error) {
 		reason, err := x.config.Refusal(item.Draft(x.space(), x.config.Actor.Person))
@@ -297,18 +298,18 @@ func (x *Imports) foreseen(j *job, source exchange.Source) exchange.Source {
 	})
 }
 
-// Run carries the planned import out.
+// Run starts the planned import.
 func (x *Imports) Run(_ context.Context, id string) error {
 	return x.start(id, "running", []string{"planned"}, func(ctx context.Context, j *job) error {
-		source, err := x.source(ctx, j, j.view.Mapping, &api.ImportCorrections{})
+		source, err := x.openSource(ctx, j, j.view.Mapping, &api.ImportCorrections{})
 		if err != nil {
 			return err
 		}
 		defer source.close()
-		if source.open {
+		if source.hasOpenQuestions {
 			return fault.New(fault.Invalid, "imports.Run", "The file can be read in two ways. Answer the questions in the plan, and have it checked again.")
 		}
-		if err := x.remember(source); err != nil {
+		if err := x.saveMapping(source); err != nil {
 			return err
 		}
 		space := record.SiteSpace(x.config.Actor.Site)
@@ -316,20 +317,21 @@ func (x *Imports) Run(_ context.Context, id string) error {
 			exchange.Keeping(ctx, source, x.config.Files, false),
 			func(item *exchange.Item) (string, error) { return j.refused[item.Record], nil },
 		)
-		if source.here != nil {
-			known = exchange.KeepingNumbers(known, x.config.Kinds(), space, source.here)
+		if source.directory != nil {
+			known = exchange.KeepingNumbers(known, x.config.Kinds(), space, source.directory)
 		}
 		summary, err := exchange.Run(ctx, known, x.config.Store, space, x.config.Actor.Person, x.progress(j))
 		x.update(j, func(view *api.Import) {
 			view.Result = x.planOf(&summary)
 			view.State = "done"
-			j.brought = summary.Records
+			j.imported = summary.Records
 		})
 		return err
 	})
 }
 
-// start runs work on a goroutine of its own when the import is in one of the states.
+// start moves the job into state and runs work in a goroutine. It fails with fault.Conflict unless the job is in one of the states in
+// from.
 func (x *Imports) start(id, state string, from []string, work func(context.Context, *job) error) error {
 	j, err := x.find(id)
 	if err != nil {
@@ -349,12 +351,13 @@ func (x *Imports) start(id, state string, from []string, work func(context.Conte
 	x.running.Go(func() {
 		defer cancel()
 		err := work(ctx, j)
-		x.update(j, func(view *api.Import) { conclude(view, err) })
+		x.update(j, func(view *api.Import) { applyOutcome(view, err) })
 	})
 	return nil
 }
 
-func conclude(view *api.Import, err error) {
+// applyOutcome marks the import as cancelled or failed according to err.
+func applyOutcome(view *api.Import, err error) {
 	switch {
 	case err == nil:
 	case errors.Is(err, context.Canceled):
@@ -371,13 +374,13 @@ func (x *Imports) update(j *job, change func(*api.Import)) {
 	change(&j.view)
 }
 
-// check notes that all rows of a table were looked at, and are now checked one by one.
-func (x *Imports) check(j *job, rows int) {
+// startRowCheck resets the progress once a table's survey is done and its rows are checked one by one.
+func (x *Imports) startRowCheck(j *job, rows int) {
 	j.started = x.config.Wall()
 	x.update(j, func(view *api.Import) { view.Done, view.Total, view.Rate = 0, rows, 0 })
 }
 
-// progress notes how far an import is, with its mean rate.
+// progress returns a callback that updates the job's count and its mean rate per second.
 func (x *Imports) progress(j *job) func(done int) {
 	return func(done int) {
 		seconds := x.config.Wall().Sub(j.started).Seconds()
@@ -390,7 +393,7 @@ func (x *Imports) progress(j *job) func(done int) {
 	}
 }
 
-// Export writes everything as JSON Lines, the attached files behind all records where they are wanted.
+// Export writes all records as JSON Lines, followed by the attachments if files is true.
 func (x *Imports) Export(ctx context.Context, w io.Writer, files bool) error {
 	out := bufio.NewWriterSize(w, 1<<16)
 	err := exchange.Write(ctx, x.config.Store, x.config.Kinds(), out)
@@ -407,7 +410,7 @@ func (x *Imports) planOf(s *exchange.Summary) *api.ImportPlan {
 	plan := &api.ImportPlan{
 		Create: s.Create, Change: s.Change, Skip: s.Skip, Steps: s.Steps, Reasons: s.Reasons, Samples: append([]string{}, s.Samples...),
 		Errors: []api.ImportError{}, Failed: s.ProblemCount, Lacking: s.Lacks, LeftOut: s.LeftOut, Kept: s.Kept,
-		Differences: x.differences(s), DifferenceCount: s.DifferenceCount,
+		Differences: x.formatDifferences(s), DifferenceCount: s.DifferenceCount,
 	}
 	for _, warning := range s.Warnings {
 		plan.Warnings = append(plan.Warnings, api.ImportWarning(warning))

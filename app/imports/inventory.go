@@ -18,10 +18,11 @@ import (
 	"holdfast/backend/itsm/asset"
 )
 
-// formInventory is what GLPI's agent tells of one device.
-const formInventory = "glpi-inventory"
+// formatInventory is the file format of a GLPI agent inventory.
+const formatInventory = "glpi-inventory"
 
-// isInventory looks at a file whole, as the parts of an inventory stand in any order, and leaves it at its beginning.
+// isInventory reports whether the file is an inventory, and rewinds it. It parses the whole file, because the sections may be in any
+// order.
 func isInventory(file io.ReadSeeker) (bool, error) {
 	if _, err := file.Seek(0, io.SeekStart); err != nil {
 		return false, err
@@ -38,7 +39,7 @@ func isInventory(file io.ReadSeeker) (bool, error) {
 	return err == nil, nil
 }
 
-// refuseInventory says where an inventory is read that somebody took for a table.
+// refuseInventory returns an error with advice if a file that was declared as another format is an inventory.
 func refuseInventory(file io.ReadSeeker) error {
 	found, err := isInventory(file)
 	if err != nil || !found {
@@ -55,7 +56,7 @@ func readInventory(file io.ReadSeeker) (*inventory.Inventory, error) {
 	return ReadInventory(file)
 }
 
-// ReadInventory reads what GLPI's agent tells of a device, up to 16 MB. What is none, or larger, is fault.Invalid.
+// ReadInventory parses a GLPI agent inventory of up to 16 MB. Larger or invalid input is fault.Invalid.
 func ReadInventory(file io.Reader) (*inventory.Inventory, error) {
 	raw, err := io.ReadAll(io.LimitReader(file, inventory.BytesMax+1))
 	if err != nil {
@@ -64,36 +65,36 @@ func ReadInventory(file io.Reader) (*inventory.Inventory, error) {
 	if len(raw) > inventory.BytesMax {
 		return nil, fault.New(fault.Invalid, "imports.inventory", "The inventory is larger than 16 MB. Let the agent leave out what nobody needs.")
 	}
-	told, err := inventory.Read(raw)
-	return told, fault.Wrap(err, fault.Invalid, "imports.inventory", "The file is no inventory of GLPI's agent in JSON. Start the agent with --json.")
+	report, err := inventory.Read(raw)
+	return report, fault.Wrap(err, fault.Invalid, "imports.inventory", "The file is no inventory of GLPI's agent in JSON. Start the agent with --json.")
 }
 
-// inventory reads the file of an import as an inventory.
-func (x *Imports) inventory(ctx context.Context, s *source, corrections *api.ImportCorrections) error {
-	told, err := readInventory(s.file)
+// openInventory reads an import's file as an inventory.
+func (x *Imports) openInventory(ctx context.Context, s *source, corrections *api.ImportCorrections) error {
+	report, err := readInventory(s.file)
 	if err != nil {
 		return err
 	}
-	if s.here, err = x.aroundDevices(ctx, told); err != nil {
+	if s.directory, err = x.deviceDirectory(ctx, report); err != nil {
 		return err
 	}
-	return x.device(ctx, s, told, corrections)
+	return x.openDevice(ctx, s, report, corrections)
 }
 
-// aroundDevices gives the directory of what inventories can name, without reading tickets or other devices.
-func (x *Imports) aroundDevices(ctx context.Context, all ...*inventory.Inventory) (*exchange.Directory, error) {
+// deviceDirectory returns a directory of the records that the inventories can refer to, without reading tickets or other devices.
+func (x *Imports) deviceDirectory(ctx context.Context, all ...*inventory.Inventory) (*exchange.Directory, error) {
 	var names []string
-	for _, told := range all {
-		names = append(names, told.Identifiers()...)
+	for _, report := range all {
+		names = append(names, report.Identifiers()...)
 	}
 	return exchange.NewDirectory(ctx, x.config.AroundDevices(exchange.AnyOf(names)))
 }
 
-// device brings a device in as a row of a table would, so that what people changed stays and is told.
-func (x *Imports) device(ctx context.Context, s *source, told *inventory.Inventory, corrections *api.ImportCorrections) error {
+// openDevice imports an inventory through the table import, so that local edits are kept and reported.
+func (x *Imports) openDevice(ctx context.Context, s *source, report *inventory.Inventory, corrections *api.ImportCorrections) error {
 	s.agent = true
 	kind, _ := x.config.Kinds().Kind(asset.Asset)
-	rows, err := told.Resolve(func(field, value string) (string, error) { return s.here.TitleOf(kind, field, value) })
+	rows, err := report.Resolve(func(field, value string) (string, error) { return s.directory.TitleOf(kind, field, value) })
 	if errors.Is(err, inventory.ErrUnidentified) {
 		return fault.Wrap(err, fault.Invalid, "imports.inventory",
 			"The inventory has no device name, serial number or asset tag, and matches no known asset. Import a full inventory of the device.")
@@ -102,12 +103,12 @@ func (x *Imports) device(ctx context.Context, s *source, told *inventory.Invento
 		return err
 	}
 	for _, row := range rows {
-		if len(s.here.Match(identity.Person, row[asset.FieldUser])) != 1 {
-			delete(row, asset.FieldUser) // accounts of the system are nobody
+		if len(s.directory.Match(identity.Person, row[asset.FieldUser])) != 1 {
+			delete(row, asset.FieldUser) // system accounts are not people
 		}
 		for field := range row {
 			if _, known := kind.Field(field); !known {
-				delete(row, field) // the organisation's classes do not have it
+				delete(row, field) // the organisation's asset classes lack this field
 			}
 		}
 	}
@@ -117,7 +118,7 @@ func (x *Imports) device(ctx context.Context, s *source, told *inventory.Invento
 		mapping := exchange.TableMapping{Kind: asset.Asset, Partial: true, Fields: map[string]string{}}
 		mapping.Separator, mapping.Commas = ",", "belong"
 		if x.choice(asset.Asset, asset.FieldStatus, asset.InUse) != "" {
-			mapping.State = asset.InUse // what tells of itself is running
+			mapping.State = asset.InUse // a device that reports is running
 		}
 		for _, heading := range headings {
 			mapping.Fields[heading] = heading
@@ -128,10 +129,10 @@ func (x *Imports) device(ctx context.Context, s *source, told *inventory.Invento
 		}
 		s.mapping = string(written)
 	}
-	if err := x.table(ctx, s, asset.Asset, corrections); err != nil {
+	if err := x.openTable(ctx, s, asset.Asset, corrections); err != nil {
 		return err
 	}
 	history := func(id record.ID) ([]record.Change, error) { return x.config.Store.History(ctx, id) }
-	s.Source = exchange.WithPrograms(s.Source, told.Programs, x.config.Store, history)
+	s.Source = exchange.WithPrograms(s.Source, report.Programs, x.config.Store, history)
 	return nil
 }

@@ -22,64 +22,64 @@ import (
 // source is a file being read, with the mapping that is in use.
 type source struct {
 	exchange.Source
-	agent   bool // a device tells of itself
-	file    *sealedfile.File
-	content io.ReadSeeker // of a table: the file, or what was made of it
-	mapping string
-	columns []string
-	view    *api.ImportTable
-	open    bool // questions have to be answered first
-	here    *exchange.Directory
-	// surveyed is what the rows of a table tell together: from the plan, or found out now.
-	surveyed *exchange.Survey
-	looked   func(rows int)
+	agent            bool // the file is an agent's inventory
+	file             *sealedfile.File
+	content          io.ReadSeeker // the table to read: the file itself, or the CSV made from an inventory
+	mapping          string
+	columns          []string
+	view             *api.ImportTable
+	hasOpenQuestions bool // questions must be answered before the import
+	directory        *exchange.Directory
+	// survey is the table's survey, from the plan or from this read.
+	survey    *exchange.Survey
+	onScanned func(rows int)
 }
 
 func (s *source) close() {
-	// Nothing was written, so nothing can be lost here.
+	// The file was only read, so a close error loses nothing.
 	_ = s.file.Close()
 }
 
-// source opens the job's file as what it was announced to be, or as what it is.
-func (x *Imports) source(ctx context.Context, j *job, mapping string, corrections *api.ImportCorrections) (*source, error) {
+// openSource opens the job's file in its declared format, or in the detected one.
+func (x *Imports) openSource(ctx context.Context, j *job, mapping string, corrections *api.ImportCorrections) (*source, error) {
 	const op = "imports.source"
 	file, err := x.box.Open(j.path)
 	if err != nil {
 		return nil, fault.Wrap(err, fault.Invalid, op, "The file is empty. Choose another one.")
 	}
-	s := &source{file: file, content: file, mapping: mapping, surveyed: j.surveyed, looked: x.progress(j)}
-	if s.surveyed != nil {
+	s := &source{file: file, content: file, mapping: mapping, survey: j.survey, onScanned: x.progress(j)}
+	if s.survey != nil {
 		s.columns = j.view.Columns
 	}
-	kind := j.wish.Kind
+	kind := j.request.Kind
 	if corrections.Kind != "" {
-		x.update(j, func(*api.Import) { j.wish.Kind = corrections.Kind })
+		x.update(j, func(*api.Import) { j.request.Kind = corrections.Kind })
 	}
-	as := j.wish.As
-	if as == api.ImportAuto && j.form == "" {
-		if j.form, err = x.formOf(s); err != nil {
+	as := j.request.As
+	if as == api.ImportAuto && j.format == "" {
+		if j.format, err = x.detectFormat(s); err != nil {
 			s.close()
 			return nil, err
 		}
 	}
 	if as == api.ImportAuto {
-		as = j.form
+		as = j.format
 	}
 	switch as {
 	case "servicenow-log":
-		err = x.log(s)
-	case formInventory:
-		err = x.inventory(ctx, s, corrections)
+		err = x.openLog(s)
+	case formatInventory:
+		err = x.openInventory(ctx, s, corrections)
 	case "csv":
 		if err = refuseInventory(file); err == nil {
-			err = x.table(ctx, s, kind, corrections)
+			err = x.openTable(ctx, s, kind, corrections)
 		}
 	default:
-		err = x.lines(ctx, s)
+		err = x.openExport(ctx, s)
 	}
 	if err != nil {
 		s.close()
-		// With the columns and the mapping at hand, a person can mend the mapping and have the file checked again.
+		// Publish the columns and the mapping, so that the user can correct the mapping and check the file again.
 		x.update(j, func(view *api.Import) {
 			view.Mapping, view.Columns, view.Table = cmp.Or(s.mapping, view.Mapping), s.columns, s.view
 		})
@@ -89,8 +89,8 @@ func (x *Imports) source(ctx context.Context, j *job, mapping string, correction
 	return s, nil
 }
 
-// formOf tells what a file is by how it begins, and keeps the headings of a table.
-func (x *Imports) formOf(s *source) (string, error) {
+// detectFormat determines the file's format from its content, and stores a table's headings in s.
+func (x *Imports) detectFormat(s *source) (string, error) {
 	file := s.file
 	start := make([]byte, 64)
 	n, err := io.ReadFull(file, start)
@@ -104,7 +104,7 @@ func (x *Imports) formOf(s *source) (string, error) {
 		return "jsonl", nil
 	}
 	if found, err := isInventory(file); found || err != nil {
-		return formInventory, err
+		return formatInventory, err
 	}
 	table, err := tabular.Open(file, tabular.Options{})
 	if err != nil {
@@ -122,7 +122,7 @@ func (x *Imports) formOf(s *source) (string, error) {
 
 func (x *Imports) space() record.Space { return record.SiteSpace(x.config.Actor.Site) }
 
-func (x *Imports) lines(ctx context.Context, s *source) error {
+func (x *Imports) openExport(ctx context.Context, s *source) error {
 	if err := exchange.OfExport(s.file); err != nil {
 		return cmp.Or(refuseInventory(s.file), err)
 	}
@@ -131,11 +131,11 @@ func (x *Imports) lines(ctx context.Context, s *source) error {
 		return err
 	}
 	lines := exchange.ReadLines(s.file, x.config.Kinds(), x.config.Store)
-	s.Source, s.here = lines, here
+	s.Source, s.directory = lines, here
 	return lines.KnowingWhoIsHere(s.file, here)
 }
 
-func (x *Imports) log(s *source) error {
+func (x *Imports) openLog(s *source) error {
 	mapping, text, err := x.config.LogMapping(s.mapping)
 	if err != nil {
 		return err
@@ -145,7 +145,7 @@ func (x *Imports) log(s *source) error {
 	return err
 }
 
-func (x *Imports) table(ctx context.Context, s *source, kind string, corrections *api.ImportCorrections) error {
+func (x *Imports) openTable(ctx context.Context, s *source, kind string, corrections *api.ImportCorrections) error {
 	found, kept, err := x.mappingFor(s)
 	if err != nil {
 		return err
@@ -157,30 +157,30 @@ func (x *Imports) table(ctx context.Context, s *source, kind string, corrections
 	kept = kept && kind == "" && corrections.Kind == ""
 	mapping.Kind = cmp.Or(kind, mapping.Kind)
 	proposed := len(mapping.Fields) == 0 || cmp.Or(corrections.Kind, mapping.Kind) != mapping.Kind
-	if mapping, err = corrected(mapping, corrections); err != nil {
+	if mapping, err = applyCorrections(mapping, corrections); err != nil {
 		return err
 	}
 	if proposed {
 		mapping.Fields = nil
 	}
-	if s.here == nil {
-		if s.here, err = exchange.NewDirectory(ctx, x.config.Store); err != nil {
+	if s.directory == nil {
+		if s.directory, err = exchange.NewDirectory(ctx, x.config.Store); err != nil {
 			return err
 		}
 	}
-	around := exchange.Surroundings{
+	options := exchange.Surroundings{
 		Corrected: corrections.Columns,
-		Space:     x.space(), Views: x.config.Store, Here: s.here, Choice: x.choice, Phase: x.config.Phase, Initial: x.config.Initial,
+		Space:     x.space(), Views: x.config.Store, Here: s.directory, Choice: x.choice, Phase: x.config.Phase, Initial: x.config.Initial,
 		Zone:    x.config.Zone(),
-		Columns: s.columns, Kept: kept, Surveyed: s.surveyed, Looked: s.looked, Now: x.config.Wall(), Agent: s.agent,
+		Columns: s.columns, Kept: kept, Surveyed: s.survey, Looked: s.onScanned, Now: x.config.Wall(), Agent: s.agent,
 		Outdated: outdated,
 	}
-	table, err := exchange.ReadTable(s.content, mapping, x.config.Kinds(), around)
+	table, err := exchange.ReadTable(s.content, mapping, x.config.Kinds(), options)
 	if table != nil {
-		s.columns, s.open = slices.Clone(table.Headings), table.Open()
-		s.view, s.surveyed = x.tableView(&table.Layout), nil
-		if err == nil && !s.open {
-			s.surveyed = &table.Survey
+		s.columns, s.hasOpenQuestions = slices.Clone(table.Headings), table.Open()
+		s.view, s.survey = x.tableView(&table.Layout), nil
+		if err == nil && !s.hasOpenQuestions {
+			s.survey = &table.Survey
 		}
 		shown, marshalling := yaml.Marshal(table.Mapping)
 		if marshalling != nil {
@@ -192,21 +192,22 @@ func (x *Imports) table(ctx context.Context, s *source, kind string, corrections
 	return err
 }
 
-// mappingFor gives the mapping that people gave, or the one that was kept when they used it last for a table with these headings.
-func (x *Imports) mappingFor(s *source) (mapping keptMapping, kept bool, err error) {
+// mappingFor returns the mapping that the user supplied. Without one it looks up the saved mapping for the table's headings, and kept
+// is true.
+func (x *Imports) mappingFor(s *source) (mapping savedMapping, kept bool, err error) {
 	const op = "imports.mapping"
 	if s.mapping != "" {
 		if err := yaml.UnmarshalWithOptions([]byte(s.mapping), &mapping.Mapping, yaml.Strict()); err != nil {
 			return mapping, false, fault.Wrap(err, fault.Invalid, op, "The mapping cannot be read: "+yaml.FormatError(err, false, false))
 		}
 	} else if table, err := tabular.Open(s.content, tabular.Options{Columns: s.columns}); err == nil && table.Question == nil {
-		mapping = x.kept.find(table.Headings)
+		mapping = x.mappings.find(table.Headings)
 		return mapping, true, nil
 	}
 	return mapping, false, nil
 }
 
-// choice gives the key of a field's choice that is written as its key or its label.
+// choice returns the key of the option whose key or label is word, or "".
 func (x *Imports) choice(kind, field, word string) string {
 	for _, choice := range x.config.Choices(kind, field) {
 		if exchange.IsSameName(word, choice.Key) || exchange.IsSameName(word, choice.Label) {

@@ -7,7 +7,7 @@ import (
 	"holdfast/backend/exchange/vocabulary"
 )
 
-// tableView gives what was found out about a table as the API tells it.
+// tableView converts a table's layout to its API form.
 func (x *Imports) tableView(layout *exchange.Layout) *api.ImportTable {
 	view := &api.ImportTable{
 		Kind: layout.Mapping.Kind, Tool: layout.Tool, Key: layout.Mapping.Key, Columns: []api.ImportColumn{}, Fields: []api.Choice{}, Words: []api.ImportWord{}, Questions: []api.ImportQuestion{},
@@ -23,7 +23,7 @@ func (x *Imports) tableView(layout *exchange.Layout) *api.ImportTable {
 	if kind, known := x.config.Kinds().Kind(layout.Mapping.Kind); known {
 		for _, name := range exchange.TableFields(kind) {
 			field, _ := kind.Field(name)
-			view.Fields = append(view.Fields, api.Choice{Key: name, Label: cmp.Or(field.Label, besideLabels[name])})
+			view.Fields = append(view.Fields, api.Choice{Key: name, Label: cmp.Or(field.Label, virtualFieldLabels[name])})
 		}
 	}
 	for _, word := range layout.Words {
@@ -41,8 +41,8 @@ func (x *Imports) tableView(layout *exchange.Layout) *api.ImportTable {
 	return view
 }
 
-// besideLabels name the columns that are no field of a ticket.
-var besideLabels = map[string]string{
+// virtualFieldLabels are the labels of the column targets that are not ticket fields.
+var virtualFieldLabels = map[string]string{
 	"created_at":     "Created at",
 	"changed_at":     "Changed at",
 	"caller_address": "E-mail of the caller",

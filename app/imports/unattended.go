@@ -16,55 +16,56 @@ import (
 	"holdfast/backend/itsm/asset"
 )
 
-// TakeInventories brings in inventories that nobody watches, and gives for each why it was not taken, or nil. fault.Invalid is the inventory's own fault; all
-// else may work later. Where one differs from what a person wrote, a note on the device says so.
+// ImportInventories imports inventories without user review and returns an error or nil for each. fault.Invalid means that the
+// inventory itself is bad; any other error may be temporary. If an inventory differs from manually entered values, a note on the device
+// says so.
 func (x *Imports) TakeInventories(ctx context.Context, all ...*inventory.Inventory) []error {
-	x.unattended.Lock()
-	defer x.unattended.Unlock()
+	x.inventoryMu.Lock()
+	defer x.inventoryMu.Unlock()
 	failures := make([]error, len(all))
-	var here *exchange.Directory
+	var existing *exchange.Directory
 	taken := map[string]bool{}
-	for i, told := range all {
-		identifiers := told.Identifiers()
-		// The directory knows nothing of what came in since it was read.
-		if here == nil || slices.ContainsFunc(identifiers, func(value string) bool { return taken[strings.ToLower(value)] }) {
+	for i, report := range all {
+		identifiers := report.Identifiers()
+		// The directory is a snapshot, so it is read again if a device was imported since.
+		if existing == nil || slices.ContainsFunc(identifiers, func(value string) bool { return taken[strings.ToLower(value)] }) {
 			clear(taken)
-			if here, failures[i] = x.aroundDevices(ctx, all[i:]...); failures[i] != nil {
-				here = nil
+			if existing, failures[i] = x.deviceDirectory(ctx, all[i:]...); failures[i] != nil {
+				existing = nil
 				continue
 			}
 		}
 		for _, value := range identifiers {
 			taken[strings.ToLower(value)] = true
 		}
-		failures[i] = x.takeInventory(ctx, here, told)
+		failures[i] = x.importInventory(ctx, existing, report)
 	}
 	return failures
 }
 
-func (x *Imports) takeInventory(ctx context.Context, here *exchange.Directory, told *inventory.Inventory) error {
-	unwatched := func(int) {}
-	s := &source{here: here, looked: unwatched}
-	if err := x.device(ctx, s, told, &api.ImportCorrections{}); err != nil {
+func (x *Imports) importInventory(ctx context.Context, existing *exchange.Directory, report *inventory.Inventory) error {
+	noProgress := func(int) {}
+	s := &source{directory: existing, onScanned: noProgress}
+	if err := x.openDevice(ctx, s, report, &api.ImportCorrections{}); err != nil {
 		return err
 	}
-	judged := x.foreseen(&job{}, &noting{Source: s, imports: x, rows: told.Rows})
-	summary, err := exchange.Run(ctx, judged, x.config.Store, x.space(), x.config.Actor.Person, unwatched)
+	validated := x.withValidation(&job{}, &conflictNoteSource{Source: s, imports: x, rows: report.Rows})
+	summary, err := exchange.Run(ctx, validated, x.config.Store, x.space(), x.config.Actor.Person, noProgress)
 	if err == nil && len(summary.Problems) > 0 {
 		return fault.New(fault.Invalid, "imports.TakeInventories", summary.Problems[0].Reason)
 	}
 	return err
 }
 
-// noting writes on a device, once, what an inventory says in place of that which a person wrote.
-type noting struct {
+// conflictNoteSource adds a note to a device, once, with the inventory's values for the fields that keep a local edit.
+type conflictNoteSource struct {
 	exchange.Source
 	imports *Imports
-	rows    []inventory.Row // those that are still to come
+	rows    []inventory.Row // the remaining rows
 }
 
-// Next gives the source's next item.
-func (n *noting) Next() (exchange.Item, error) {
+// Next implements exchange.Source.
+func (n *conflictNoteSource) Next() (exchange.Item, error) {
 	item, err := n.Source.Next()
 	if err != nil || item.Along || len(n.rows) == 0 {
 		return item, err
@@ -82,11 +83,11 @@ func (n *noting) Next() (exchange.Item, error) {
 		}
 	}
 	note := uuid.NewSHA1(item.Record, []byte(words))
-	here, err := n.imports.config.Store.View(item.Record)
-	if err != nil || here == nil || slices.ContainsFunc(here.Fields[trait.FieldNotes].Items, func(said record.Item) bool { return said.ID == note }) {
+	existing, err := n.imports.config.Store.View(item.Record)
+	if err != nil || existing == nil || slices.ContainsFunc(existing.Fields[trait.FieldNotes].Items, func(entry record.Item) bool { return entry.ID == note }) {
 		return item, err
 	}
-	item.Skip, item.Space = "", here.Space
+	item.Skip, item.Space = "", existing.Space
 	item.Mutations = append(item.Mutations, record.Mutation{
 		Op: record.OpAppend, Record: item.Record, Field: trait.FieldNotes, Item: note,
 		Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(words)}),

@@ -7,42 +7,42 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// Difference is a field of a record that is here, of which a file says something else.
+// Difference is a field whose value in the file (There) differs from the value in the existing record (Here).
 type Difference struct {
 	Record             record.ID
 	Kind, Title, Field string
 	Here, There        record.Value
-	Kept               bool // somebody changed it here, so it stays
+	Kept               bool // the field was edited locally, so the import leaves it
 }
 
-// differencesMax bounds how many differences a summary names.
+// differencesMax bounds how many differences a summary lists.
 const differencesMax = 500
 
-func (i *Item) differs(field string, here, there record.Value, kept bool) {
-	i.Differences = append(i.Differences, Difference{Record: i.Record, Kind: i.Kind, Title: i.Title, Field: field, Here: here, There: there, Kept: kept})
+func (i *Item) addDifference(field string, existing, imported record.Value, kept bool) {
+	i.Differences = append(i.Differences, Difference{Record: i.Record, Kind: i.Kind, Title: i.Title, Field: field, Here: existing, There: imported, Kept: kept})
 }
 
-// keep tells of a field that stays as somebody wrote it.
-func (r *renewal) keep(item *Item, field string, there record.Value) {
-	item.keep(r.labelOf(field))
-	item.differs(field, r.here.Shown(field), there, true)
+// keepLocalValue reports in the item that a locally edited field is not overwritten with the file's value.
+func (r *recordUpdate) keepLocalValue(item *Item, field string, imported record.Value) {
+	item.addKept(r.labelOf(field))
+	item.addDifference(field, r.existing.Shown(field), imported, true)
 }
 
-// tellChanges tells what the mutations do to a record, under the name that it has here.
-func (i *Item) tellChanges(kind *record.Kind, here *record.State) {
+// describeUpdates lists the item's mutations as differences from the existing record, under that record's current title.
+func (i *Item) describeUpdates(kind *record.Kind, existing *record.State) {
 	for _, m := range i.Mutations {
 		switch {
 		case m.Field == trait.FieldSource, m.Field == trait.FieldPhases:
 		case m.Op == record.OpCount:
-			i.differs(m.Field, nil, record.Integer(m.Delta), false)
+			i.addDifference(m.Field, nil, record.Integer(m.Delta), false)
 		case m.Op == record.OpAppend:
-			i.differs(m.Field, nil, m.Value.AsNamed()[trait.ItemText], false)
+			i.addDifference(m.Field, nil, m.Value.AsNamed()[trait.ItemText], false)
 		default:
-			i.differs(m.Field, here.Shown(m.Field), m.Value, false)
+			i.addDifference(m.Field, existing.Shown(m.Field), m.Value, false)
 		}
 	}
 	for n := range i.Differences {
-		i.Differences[n].Title = cmp.Or(here.Shown(kind.Title).AsText(), i.Title)
+		i.Differences[n].Title = cmp.Or(existing.Shown(kind.Title).AsText(), i.Title)
 	}
 }
 
@@ -51,7 +51,7 @@ func (s *Summary) countDifferences(item *Item) {
 		return
 	}
 	room := differencesMax - len(s.Differences)
-	if item.Fresh && item.Along && room > 0 {
+	if item.IsNew && item.Along && room > 0 {
 		s.Newcomers[item.Record] = item.Title
 	}
 	s.DifferenceCount += len(item.Differences)

@@ -15,20 +15,20 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// Directory finds the records that are here already by what people write for them: names, logins, e-mail addresses, codes and numbers. It knows those of the
-// instant at which they were read, and belongs to one import.
+// Directory is an index of existing records by the text that people write for them: names, logins, e-mail addresses, codes and numbers.
+// It is a snapshot of the time it was read and serves a single import.
 type Directory struct {
-	each    func(yield func(*record.State) error) error
-	learned map[string]bool // kinds whose records were read on demand
-	named   map[alias][]Known
-	alike   map[string][]Known    // people by their names without accents
-	last    map[series]int64      // the highest number that records have
-	numbers map[string][]numbered // read on demand
-	left    *Directory            // people who are archived
+	each             func(yield func(*record.State) error) error
+	indexedKinds     map[string]bool // kinds that IndexKind has read
+	byName           map[nameKey][]DirectoryEntry
+	byUnaccentedName map[string][]DirectoryEntry // people by their names without accents
+	lastNumbers      map[numberSeries]int64      // the highest record number in each series
+	numbers          map[string][]linkTarget     // all record numbers; read on demand
+	archived         *Directory                  // archived people
 }
 
-// Known is a record that a name stands for.
-type Known struct {
+// DirectoryEntry is an existing record that a name refers to.
+type DirectoryEntry struct {
 	ID    record.ID
 	Title string
 	Code  string // of a site
@@ -36,10 +36,10 @@ type Known struct {
 	Address, Login string
 }
 
-type alias struct{ kind, name string }
+type nameKey struct{ kind, name string }
 
-// aliases are the fields that name a record, by kind.
-var aliases = map[string][]string{
+// nameFields lists, by kind, the fields by which a file can refer to a record.
+var nameFields = map[string][]string{
 	identity.Person:   {identity.FieldTitle, identity.FieldLogin, identity.FieldEmail},
 	identity.Team:     {identity.FieldTitle},
 	identity.Site:     {identity.FieldTitle, identity.FieldCode},
@@ -48,76 +48,79 @@ var aliases = map[string][]string{
 	catalog.Service:   {catalog.FieldTitle},
 }
 
-// NewDirectory reads the names of all people, teams, sites, services, categories and locations that are not archived.
+// NewDirectory indexes the names of people, teams, sites, services, categories and locations. Of archived records it indexes only
+// people, separately.
 func NewDirectory(ctx context.Context, from Walker) (*Directory, error) {
 	d := &Directory{
-		each:    func(yield func(*record.State) error) error { return from.EachView(ctx, yield) },
-		learned: map[string]bool{}, named: map[alias][]Known{}, alike: map[string][]Known{}, last: map[series]int64{},
+		each:         func(yield func(*record.State) error) error { return from.EachView(ctx, yield) },
+		indexedKinds: map[string]bool{}, byName: map[nameKey][]DirectoryEntry{}, byUnaccentedName: map[string][]DirectoryEntry{}, lastNumbers: map[numberSeries]int64{},
 	}
-	d.left = &Directory{named: map[alias][]Known{}, alike: map[string][]Known{}}
+	d.archived = &Directory{byName: map[nameKey][]DirectoryEntry{}, byUnaccentedName: map[string][]DirectoryEntry{}}
 	err := d.each(func(state *record.State) error {
-		d.count(state)
-		fields, ok := aliases[state.Kind]
+		d.noteNumber(state)
+		fields, ok := nameFields[state.Kind]
 		if !ok || state.Archived && state.Kind != identity.Person {
 			return nil
 		}
 		into := d
 		if state.Archived {
-			into = d.left
+			into = d.archived
 		}
-		known := Known{ID: state.ID, Title: state.Shown(identity.FieldTitle).AsText()}
+		known := DirectoryEntry{ID: state.ID, Title: state.Shown(identity.FieldTitle).AsText()}
 		if state.Kind == identity.Site {
 			known.Code = state.Shown(identity.FieldCode).AsText()
 		}
 		if state.Kind == identity.Person {
 			known.Address, known.Login = state.Shown(identity.FieldEmail).AsText(), state.Shown(identity.FieldLogin).AsText()
-			if name := plainName(unaccented(known.Title)); name != "" {
-				into.alike[name] = append(into.alike[name], known)
+			if name := normaliseName(stripAccents(known.Title)); name != "" {
+				into.byUnaccentedName[name] = append(into.byUnaccentedName[name], known)
 			}
 		}
 		for _, field := range fields {
-			into.add(alias{state.Kind, plainName(state.Shown(field).AsText())}, known)
+			into.add(nameKey{state.Kind, normaliseName(state.Shown(field).AsText())}, known)
 		}
 		return nil
 	})
 	return d, err
 }
 
-// holder is the alias of a value that only one record of a kind has: a number, or a unique field.
-func holder(kind, field, value string) alias { return alias{kind + "." + field, plainName(value)} }
+// uniqueKey returns the index key of a value that only one record of a kind can have: its number or a unique field.
+func uniqueKey(kind, field, value string) nameKey {
+	return nameKey{kind + "." + field, normaliseName(value)}
+}
 
-// Learn has the directory know the records of a kind by their numbers, titles, and what only one of them may have. Most tables name records of few kinds, so
-// these are read when one does.
-func (d *Directory) Learn(kind *record.Kind) error {
-	if d.learned[kind.Name] {
+// IndexKind adds the records of a kind to the directory by number, title and unique fields. Most tables refer to few kinds, so each is
+// read on first use.
+func (d *Directory) IndexKind(kind *record.Kind) error {
+	if d.indexedKinds[kind.Name] {
 		return nil
 	}
-	d.learned[kind.Name] = true
+	d.indexedKinds[kind.Name] = true
 	return d.each(func(state *record.State) error {
 		if state.Kind != kind.Name {
 			return nil
 		}
-		known := Known{ID: state.ID, Title: state.Shown(kind.Title).AsText()}
+		known := DirectoryEntry{ID: state.ID, Title: state.Shown(kind.Title).AsText()}
 		for _, field := range kind.Fields {
 			if field.Rule == record.RuleUnique || field.Rule == record.RuleNumber {
-				d.add(holder(kind.Name, field.Name, wordOf(state.Shown(field.Name))), known)
+				d.add(uniqueKey(kind.Name, field.Name, valueText(state.Shown(field.Name))), known)
 			}
 		}
-		if aliases[kind.Name] == nil && !state.Archived {
-			for _, name := range numbersOf(state, kind.Title) {
-				d.add(alias{kind.Name, plainName(name)}, known)
+		if nameFields[kind.Name] == nil && !state.Archived {
+			for _, name := range titleAndNumbers(state, kind.Title) {
+				d.add(nameKey{kind.Name, normaliseName(name)}, known)
 			}
 		}
 		return nil
 	})
 }
 
-// TitleOf gives the title of the record of a kind that has a value in its title or in a unique field, or "".
+// TitleOf returns the title of the record of a kind that has the value in its title or in a unique field, or "" if there is none.
 func (d *Directory) TitleOf(kind *record.Kind, field, value string) (string, error) {
-	if err := d.Learn(kind); err != nil {
+	if err := d.IndexKind(kind); err != nil {
 		return "", err
 	}
-	found := d.named[holder(kind.Name, field, value)]
+	found := d.byName[uniqueKey(kind.Name, field, value)]
 	if field == kind.Title {
 		found = d.Match(kind.Name, value)
 	}
@@ -127,8 +130,8 @@ func (d *Directory) TitleOf(kind *record.Kind, field, value string) (string, err
 	return found[0].Title, nil
 }
 
-// numbersOf gives what a record is called: its title, its number, and those that it had before and elsewhere.
-func numbersOf(state *record.State, title string) []string {
+// titleAndNumbers returns a record's title, its number, its number in the source system and its former numbers.
+func titleAndNumbers(state *record.State, title string) []string {
 	names := []string{state.Shown(title).AsText(), state.Shown(record.FieldNumber).AsText(), state.Shown(trait.FieldSourceNumber).AsText()}
 	for _, former := range state.Fields[record.FieldFormerNumbers].Elements {
 		names = append(names, former.Value.AsText())
@@ -136,24 +139,25 @@ func numbersOf(state *record.State, title string) []string {
 	return names
 }
 
-// wordOf gives a text or a whole number as people write it.
-func wordOf(value record.Value) string {
+// valueText returns a text or integer value as a string.
+func valueText(value record.Value) string {
 	if text := value.AsText(); text != "" || len(value) == 0 {
 		return text
 	}
 	return strconv.FormatInt(value.AsInteger(), 10)
 }
 
-func (d *Directory) add(a alias, known Known) {
-	if a.name != "" && !slices.Contains(d.named[a], known) {
-		d.named[a] = append(d.named[a], known)
+func (d *Directory) add(a nameKey, known DirectoryEntry) {
+	if a.name != "" && !slices.Contains(d.byName[a], known) {
+		d.byName[a] = append(d.byName[a], known)
 	}
 }
 
-// Match gives every record of the kind that the name stands for, however it is spelled. Of several spellings that are here the very same one is meant.
-func (d *Directory) Match(kind, name string) []Known {
-	found := d.named[alias{kind, plainName(name)}]
-	var same []Known
+// Match returns every record of the kind that has the name, ignoring differences in spelling. If exactly one has the identical title,
+// it returns only that one.
+func (d *Directory) Match(kind, name string) []DirectoryEntry {
+	found := d.byName[nameKey{kind, normaliseName(name)}]
+	var same []DirectoryEntry
 	for _, known := range found {
 		if known.Title == name {
 			same = append(same, known)
@@ -165,9 +169,10 @@ func (d *Directory) Match(kind, name string) []Known {
 	return found
 }
 
-// Person gives those whom a login, an address and a name stand for, of which each may be empty. Where nobody has the login or the address, it is whoever is
-// called so and has no other one; accents make a difference only where somebody is called so with them.
-func (d *Directory) Person(name, address, login string) []Known {
+// Person returns the people who match a name, an address and a login, each of which may be empty. The address and the login take
+// precedence. Otherwise it matches by name, leaving out people who have a different address or login. Accents are ignored unless the
+// name matches with them.
+func (d *Directory) Person(name, address, login string) []DirectoryEntry {
 	for _, own := range []string{address, login} {
 		if found := d.Match(identity.Person, own); own != "" && len(found) > 0 {
 			return found
@@ -175,21 +180,21 @@ func (d *Directory) Person(name, address, login string) []Known {
 	}
 	called := d.Match(identity.Person, name)
 	if len(called) == 0 {
-		called = d.alike[plainName(unaccented(name))]
+		called = d.byUnaccentedName[normaliseName(stripAccents(name))]
 	}
 	if len(called) == 0 && strings.ContainsAny(name, "?\uFFFD") {
-		called = d.worn(name)
+		called = d.matchGarbledName(name)
 	}
-	isOther := func(k Known) bool { return address != "" && k.Address != "" || login != "" && k.Login != "" }
+	isOther := func(k DirectoryEntry) bool { return address != "" && k.Address != "" || login != "" && k.Login != "" }
 	return slices.DeleteFunc(slices.Clone(called), isOther)
 }
 
-// worn gives whoever is called as a name that lost characters on its way through a code page.
-func (d *Directory) worn(name string) []Known {
-	var called []Known
-	for _, alike := range d.alike {
+// matchGarbledName returns the people whose name matches one that lost characters in a code page conversion.
+func (d *Directory) matchGarbledName(name string) []DirectoryEntry {
+	var called []DirectoryEntry
+	for _, alike := range d.byUnaccentedName {
 		for _, known := range alike {
-			if isWorn(name, known.Title) {
+			if isLossyCopy(name, known.Title) {
 				called = append(called, known)
 			}
 		}
@@ -197,21 +202,21 @@ func (d *Directory) worn(name string) []Known {
 	return called
 }
 
-// IsSameName reports whether two names are spellings of one.
-func IsSameName(a, b string) bool { return plainName(a) == plainName(b) }
+// IsSameName reports whether two names are equal after normalisation.
+func IsSameName(a, b string) bool { return normaliseName(a) == normaliseName(b) }
 
-// AnyOf gives what reports whether a name is a spelling of one of some.
+// NameMatcher returns a function that reports whether a name equals one of the given names after normalisation.
 func AnyOf(names []string) func(name string) bool {
 	wanted := map[string]bool{}
 	for _, name := range names {
-		wanted[plainName(name)] = name != ""
+		wanted[normaliseName(name)] = name != ""
 	}
-	return func(name string) bool { return wanted[plainName(name)] }
+	return func(name string) bool { return wanted[normaliseName(name)] }
 }
 
-// plainName gives a name without what people change when they type it again: capitals, spaces, the form of an apostrophe, a full stop at its end, whether an
-// accent is part of its letter, and how wide letters are.
-func plainName(name string) string {
+// normaliseName removes the differences that arise when people retype a name: letter case, spacing, the form of an apostrophe, a
+// trailing full stop, Unicode composition and full-width letters.
+func normaliseName(name string) string {
 	plain := strings.ToLower(norm.NFKC.String(strings.ReplaceAll(name, "’", "'")))
 	return strings.TrimRight(strings.Join(strings.Fields(plain), " "), ". ")
 }

@@ -8,53 +8,53 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// series are the records that are numbered together.
-type series struct {
+// numberSeries identifies the records that share one sequence of numbers.
+type numberSeries struct {
 	space record.Space
 	kind  string
 }
 
-// count takes note of a record's number.
-func (d *Directory) count(state *record.State) {
+// noteNumber raises the highest known number of the record's series.
+func (d *Directory) noteNumber(state *record.State) {
 	if number := state.Shown(record.FieldNumber).AsText(); number != "" {
-		of := series{state.Space, state.Kind}
-		d.last[of] = max(d.last[of], place(number))
+		of := numberSeries{state.Space, state.Kind}
+		d.lastNumbers[of] = max(d.lastNumbers[of], sequenceNumber(number))
 	}
 }
 
-// place gives the 42nd place of INC-LYO-00042.
-func place(number string) int64 {
+// sequenceNumber returns 42 for INC-LYO-00042.
+func sequenceNumber(number string) int64 {
 	n, _ := strconv.ParseInt(number[strings.LastIndexByte(number, '-')+1:], 10, 64)
 	return n
 }
 
-// renumbering foresees the numbers that new records get.
-type renumbering struct {
+// formerNumberSource predicts the numbers that new records will get.
+type formerNumberSource struct {
 	Source
 	kinds record.Catalogue
 	space record.Space
-	last  map[series]int64
+	last  map[numberSeries]int64
 }
 
-// KeepingNumbers has records keep the number that they had where an export was written as a former one, unless they get the same again. It goes behind all that
-// refuses items: these get no number.
+// WithFormerNumbers wraps a source so that a record keeps its exported number as a former number, unless it will get the same number
+// again. It must wrap every source that rejects items, because rejected items get no number.
 func KeepingNumbers(source Source, kinds record.Catalogue, space record.Space, here *Directory) Source {
-	return &renumbering{source, kinds, space, here.last}
+	return &formerNumberSource{source, kinds, space, here.lastNumbers}
 }
 
-// Next gives the source's next item.
-func (r *renumbering) Next() (Item, error) {
+// Next implements Source.
+func (r *formerNumberSource) Next() (Item, error) {
 	item, err := r.Source.Next()
 	kind, known := r.kinds.Kind(item.Kind)
-	if err != nil || !known || kind.Prefix == "" || !item.Fresh || item.Skip != "" || item.Problem != "" {
+	if err != nil || !known || kind.Prefix == "" || !item.IsNew || item.Skip != "" || item.Problem != "" {
 		return item, err
 	}
-	of := series{r.space, item.Kind}
+	of := numberSeries{r.space, item.Kind}
 	if item.Space != "" {
 		of.space = item.Space
 	}
 	r.last[of]++
-	if item.Number == "" || len(item.Mutations) == 0 || r.isNext(item.Number, kind.Prefix, of) {
+	if item.Number == "" || len(item.Mutations) == 0 || r.keepsNumber(item.Number, kind.Prefix, of) {
 		return item, nil
 	}
 	made := item.Mutations[0]
@@ -70,10 +70,10 @@ func (r *renumbering) Next() (Item, error) {
 	return item, nil
 }
 
-// isNext reports whether a record gets the number that it had.
-func (r *renumbering) isNext(number, prefix string, of series) bool {
+// keepsNumber reports whether the current record will get the number that it had in the export.
+func (r *formerNumberSource) keepsNumber(number, prefix string, of numberSeries) bool {
 	if site := of.space.Site(); site != "" {
 		prefix += "-" + site
 	}
-	return strings.HasPrefix(number, prefix+"-") && place(number) == r.last[of]
+	return strings.HasPrefix(number, prefix+"-") && sequenceNumber(number) == r.last[of]
 }

@@ -15,7 +15,7 @@ import (
 )
 
 func TestRecordsThatGetAnotherNumberKeepTheirOld(t *testing.T) {
-	var left population
+	var left existingRecords
 	for n := range 3 {
 		left.add(ticket.Incident, fmt.Sprint("Printer ", n), "number", fmt.Sprintf("INC-LYO-%05d", n+1))
 	}
@@ -32,7 +32,7 @@ func TestRecordsThatGetAnotherNumberKeepTheirOld(t *testing.T) {
 		{"BER", nil, "INC-LYO-00001 INC-LYO-00002 INC-LYO-00003"},
 		{"LYO", []string{"INC-LYO-00007"}, "INC-LYO-00001 INC-LYO-00002 INC-LYO-00003"},
 	} {
-		var here population
+		var here existingRecords
 		for _, number := range c.here {
 			here.add(ticket.Incident, "Scanner", "number", number)
 			here[0].Space = record.SiteSpace(c.into)

@@ -11,35 +11,35 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// builder makes one incident's mutations, step by step.
-type builder struct {
+// incidentBuilder builds the mutations of one incident from its log rows.
+type incidentBuilder struct {
 	log      *Log
 	item     *Item
-	previous map[string]string // column -> value after the step before
-	existing *record.State     // the incident as it is here already, or nil
-	steps    map[int]int       // modification count -> how many rows had it: some sources repeat one
+	previous map[string]string // column -> value in the previous row
+	existing *record.State     // nil if the incident is new
+	steps    map[int]int       // modification count -> number of rows with it; some sources repeat a count
 }
 
-func (b *builder) remember(row *logRow) {
+func (b *incidentBuilder) setPrevious(row *logRow) {
 	for column, cell := range row.cells {
 		b.previous[column] = cell
 	}
 }
 
-// step adds what one row changed, done by the row's person at the row's time. Every row leaves an entry in the work log, so that a step that
-// changed nothing visible is not lost.
-func (b *builder) step(row *logRow, first bool) error {
-	by, err := b.person(row.cells[b.log.mapping.StepBy], row.line)
+// addStep adds the mutations of one row, attributed to the row's person and time. Every row also adds a work log entry, so that a step
+// without visible changes is not lost.
+func (b *incidentBuilder) addStep(row *logRow, first bool) error {
+	by, err := b.personID(row.cells[b.log.mapping.StepBy], row.line)
 	if err != nil {
 		return err
 	}
 	if first {
-		if err := b.open(row); err != nil {
+		if err := b.addCreation(row); err != nil {
 			return err
 		}
 	}
 	begin := len(b.item.Mutations)
-	if err := b.changes(row); err != nil {
+	if err := b.addChangedFields(row); err != nil {
 		return err
 	}
 	count := strconv.Itoa(row.count)
@@ -48,7 +48,7 @@ func (b *builder) step(row *logRow, first bool) error {
 		name += "/" + strconv.Itoa(b.steps[row.count])
 	}
 	b.add(record.Mutation{
-		Op: record.OpAppend, Field: trait.FieldWork, Item: b.log.id("step", name),
+		Op: record.OpAppend, Field: trait.FieldWork, Item: b.log.deriveID("step", name),
 		Value: record.Named(map[string]record.Value{
 			trait.ItemText: record.Text("Step " + count + " of the source: " + row.cells[b.log.mapping.StateField]),
 			"step":         record.Integer(int64(row.count)),
@@ -57,19 +57,20 @@ func (b *builder) step(row *logRow, first bool) error {
 	for i := begin; i < len(b.item.Mutations); i++ {
 		b.item.Mutations[i].By, b.item.Mutations[i].On = by, stamp(row.at)
 	}
-	b.remember(row)
+	b.setPrevious(row)
 	b.item.Steps++
 	return nil
 }
 
-func (b *builder) person(name string, line int) (record.ID, error) {
+// personID returns the id of the person with the name, queueing the person if needed. An empty name returns the zero id.
+func (b *incidentBuilder) personID(name string, line int) (record.ID, error) {
 	if name == "" {
 		return record.ID{}, nil
 	}
-	return b.log.named(identity.Person, name, line)
+	return b.log.ensureRecord(identity.Person, name, line)
 }
 
-func (b *builder) add(m record.Mutation) {
+func (b *incidentBuilder) add(m record.Mutation) {
 	m.Record = b.item.Record
 	if b.existing != nil && m.Op == record.OpSet {
 		field := b.existing.Fields[m.Field]
@@ -78,13 +79,13 @@ func (b *builder) add(m record.Mutation) {
 	b.item.Mutations = append(b.item.Mutations, m)
 }
 
-// open makes the incident, by who opened it when it was opened.
-func (b *builder) open(row *logRow) error {
-	by, err := b.person(row.cells[b.log.mapping.OpenedBy], row.line)
+// addCreation creates the incident, attributed to the person who opened it and the time of opening.
+func (b *incidentBuilder) addCreation(row *logRow) error {
+	by, err := b.personID(row.cells[b.log.mapping.OpenedBy], row.line)
 	if err != nil {
 		return err
 	}
-	at, err := b.log.when(row.cells[b.log.mapping.OpenedAt])
+	at, err := b.log.parseTime(row.cells[b.log.mapping.OpenedAt])
 	if err != nil {
 		at = row.at
 	}
@@ -93,23 +94,23 @@ func (b *builder) open(row *logRow) error {
 	return nil
 }
 
-// changes adds a mutation for each mapped column that differs from the step before.
-func (b *builder) changes(row *logRow) error {
+// addChangedFields adds a mutation for each mapped column that differs from the previous row.
+func (b *incidentBuilder) addChangedFields(row *logRow) error {
 	state := row.cells[b.log.mapping.StateField]
 	before, after := b.log.mapping.States[b.previous[b.log.mapping.StateField]], b.log.mapping.States[state]
 	if before != after {
 		b.add(record.Mutation{Op: record.OpTransition, Field: trait.FieldStatus, From: before, Value: record.Text(after)})
-		b.marks(row, before, after)
+		b.addStateTimes(row, before, after)
 	}
 	for _, field := range b.log.mapping.Fields {
 		cell := row.cells[field.Column]
-		if meaning(&field, cell) == meaning(&field, b.previous[field.Column]) {
+		if mapValue(&field, cell) == mapValue(&field, b.previous[field.Column]) {
 			continue
 		}
 		if cell == "" {
 			delete(b.previous, field.Column)
 		}
-		value, err := b.value(field, cell, row.line)
+		value, err := b.fieldValue(field, cell, row.line)
 		if err != nil {
 			return err
 		}
@@ -118,8 +119,8 @@ func (b *builder) changes(row *logRow) error {
 	return nil
 }
 
-// marks notes when the incident was resolved, closed and taken up again.
-func (b *builder) marks(row *logRow, before, after string) {
+// addStateTimes records when the incident was resolved or closed, and counts a reopening.
+func (b *incidentBuilder) addStateTimes(row *logRow, before, after string) {
 	at := record.Instant(stamp(row.at))
 	switch {
 	case after == "resolved":
@@ -131,20 +132,20 @@ func (b *builder) marks(row *logRow, before, after string) {
 	}
 }
 
-// meaning gives our word for the source's.
-func meaning(field *config.MappedField, cell string) string {
+// mapValue translates a cell through the field's value mapping.
+func mapValue(field *config.MappedField, cell string) string {
 	if mapped, ok := field.Values[cell]; ok || field.ListedOnly {
 		return mapped
 	}
 	return cell
 }
 
-func (b *builder) value(field config.MappedField, cell string, line int) (record.Value, error) {
-	cell = meaning(&field, cell)
+func (b *incidentBuilder) fieldValue(field config.MappedField, cell string, line int) (record.Value, error) {
+	cell = mapValue(&field, cell)
 	if field.Kind == "" || cell == "" {
 		return record.Text(cell), nil
 	}
-	id, err := b.log.named(field.Kind, cell, line)
+	id, err := b.log.ensureRecord(field.Kind, cell, line)
 	if err != nil {
 		return nil, err
 	}
@@ -154,25 +155,26 @@ func (b *builder) value(field config.MappedField, cell string, line int) (record
 	return record.Ref(id), nil
 }
 
-// facts keeps what the source system said of the incident as a whole, to compare with.
-func (b *builder) facts(row *logRow) {
+// addSourceFacts stores what the source system reported about the incident as a whole, for later comparison.
+func (b *incidentBuilder) addSourceFacts(row *logRow) {
 	named := map[string]record.Value{
 		"system": record.Text("servicenow-log"), "number": record.Text(row.cells[b.log.mapping.Number]), "steps": record.Integer(int64(row.count)),
 	}
 	for _, column := range b.log.mapping.Facts {
 		if cell := row.cells[column]; cell != "" {
-			named[column] = b.fact(cell)
+			named[column] = b.parseFact(cell)
 		}
 	}
 	b.add(record.Mutation{Op: record.OpSet, Field: trait.FieldSource, Value: record.Named(named), On: stamp(row.at)})
 	b.add(record.Mutation{Op: record.OpSet, Field: trait.FieldSourceNumber, Value: record.Text(row.cells[b.log.mapping.Number]), On: stamp(row.at)})
 }
 
-func (b *builder) fact(cell string) record.Value {
+// parseFact converts a cell to an integer, an RFC 3339 time or a flag where possible, and otherwise to text.
+func (b *incidentBuilder) parseFact(cell string) record.Value {
 	if n, err := strconv.ParseInt(cell, 10, 64); err == nil {
 		return record.Integer(n)
 	}
-	if at, err := b.log.when(cell); err == nil {
+	if at, err := b.log.parseTime(cell); err == nil {
 		return record.Text(at.UTC().Format(time.RFC3339))
 	}
 	switch cell {

@@ -10,16 +10,16 @@ import (
 const groupedDigits = `([1-9]\d{0,2}(?:[.,'’\p{Zs}]\d{3})+|\d+)`
 
 var (
-	wholePattern  = regexp.MustCompile(`^(-?)` + groupedDigits + `(?:[.,]0+)?$`)
-	amountPattern = regexp.MustCompile(`^(\D*)` + groupedDigits + `(?:[.,](\d{1,2})0*)?(\D*)$`)
+	integerPattern = regexp.MustCompile(`^(-?)` + groupedDigits + `(?:[.,]0+)?$`)
+	amountPattern  = regexp.MustCompile(`^(\D*)` + groupedDigits + `(?:[.,](\d{1,2})0*)?(\D*)$`)
 	// multiplier matches what would make an amount a thousand or a million times larger.
 	multiplier = regexp.MustCompile(`(?i)^\p{Zs}*(k|m|t|tsd|mio|mrd|bn|keur|teur|kusd|thousand|millions?|millionen)\b`)
 	nonDigit   = regexp.MustCompile(`\D`)
 )
 
-// wholeNumber reads a number without a fraction, such as 1200, 1,200 or 1200.0.
-func wholeNumber(text string) (int64, bool) {
-	m := wholePattern.FindStringSubmatch(text)
+// parseInteger parses a number without a fraction, such as 1200, 1,200 or 1200.0.
+func parseInteger(text string) (int64, bool) {
+	m := integerPattern.FindStringSubmatch(text)
 	if m == nil {
 		return 0, false
 	}
@@ -27,8 +27,9 @@ func wholeNumber(text string) (int64, bool) {
 	return n, err == nil
 }
 
-// centsOf reads an amount such as 1,299.00 or 1.299,00 €. A minus on either side, or accounting brackets, make it negative.
-func centsOf(text string) (int64, bool) {
+// parseCents parses an amount such as 1,299.00 or 1.299,00 € into cents. A minus on either side, or accounting brackets, make it
+// negative.
+func parseCents(text string) (int64, bool) {
 	m := amountPattern.FindStringSubmatch(text)
 	if m == nil || multiplier.MatchString(m[4]) {
 		return 0, false

@@ -7,27 +7,27 @@ import (
 	"holdfast/backend/exchange/vocabulary"
 )
 
-// calling is how a cell names somebody.
-type calling struct {
+// personRef is a person as a cell names them.
+type personRef struct {
 	name, address string
 }
 
-// callingOf reads "Name <address>", "Surname, Name", an address or a name. Nobody has neither.
-func callingOf(cell string) calling {
+// parsePerson parses "Name <address>", "Surname, Name", an address or a name. It returns the zero value for a cell that means nobody.
+func parsePerson(cell string) personRef {
 	cell = strings.Join(strings.Fields(cell), " ")
 	if vocabulary.IsNobody(cell) {
-		return calling{}
+		return personRef{}
 	}
 	if before, rest, found := strings.Cut(cell, "<"); found && strings.HasSuffix(rest, ">") {
-		c := calling{name: inOrder(strings.Trim(before, ` "'`)), address: strings.ToLower(strings.TrimSuffix(rest, ">"))}
+		c := personRef{name: givenNameFirst(strings.Trim(before, ` "'`)), address: strings.ToLower(strings.TrimSuffix(rest, ">"))}
 		if isAddress(c.address) {
 			return c
 		}
 	}
 	if isAddress(cell) {
-		return calling{address: strings.ToLower(cell)}
+		return personRef{address: strings.ToLower(cell)}
 	}
-	return calling{name: inOrder(cell)}
+	return personRef{name: givenNameFirst(cell)}
 }
 
 func isAddress(text string) bool {
@@ -35,8 +35,8 @@ func isAddress(text string) bool {
 	return err == nil && parsed.Address == text
 }
 
-// inOrder gives "Ana Ribeiro" for "Ribeiro, Ana".
-func inOrder(name string) string {
+// givenNameFirst returns "Ana Ribeiro" for "Ribeiro, Ana".
+func givenNameFirst(name string) string {
 	surname, given, found := strings.Cut(name, ",")
 	surname, given = strings.TrimSpace(surname), strings.TrimSpace(given)
 	if !found || surname == "" || given == "" || strings.Contains(given, ",") {
@@ -45,8 +45,8 @@ func inOrder(name string) string {
 	return given + " " + surname
 }
 
-// severalPeople takes a cell apart that may name several. A comma stands between people, or in the name of one.
-func severalPeople(cell string, isHere func(name string) bool) []string {
+// splitPeople splits a cell that may name several people. A comma may separate two people or the parts of one name.
+func splitPeople(cell string, exists func(name string) bool) []string {
 	parts := strings.FieldsFunc(cell, func(r rune) bool { return r == ';' || r == '\n' })
 	var people []string
 	for _, part := range parts {
@@ -54,7 +54,7 @@ func severalPeople(cell string, isHere func(name string) bool) []string {
 		for i := range names {
 			names[i] = strings.TrimSpace(names[i])
 		}
-		if len(names) == 2 && isOneName(names, isHere) {
+		if len(names) == 2 && isOneName(names, exists) {
 			names = []string{part}
 		}
 		people = append(people, names...)
@@ -62,14 +62,14 @@ func severalPeople(cell string, isHere func(name string) bool) []string {
 	return people
 }
 
-// isOneName tells "Ribeiro, Ana" from "ana, ben".
-func isOneName(names []string, isHere func(string) bool) bool {
+// isOneName reports whether two comma-separated parts are one name ("Ribeiro, Ana") rather than two ("ana, ben").
+func isOneName(names []string, exists func(string) bool) bool {
 	switch {
 	case strings.Contains(names[0], "@") || strings.Contains(names[0], "<"):
 		return false
-	case isHere(names[1] + " " + names[0]):
+	case exists(names[1] + " " + names[0]):
 		return true
-	case isHere(names[0]) || isHere(names[1]):
+	case exists(names[0]) || exists(names[1]):
 		return false
 	}
 	return !strings.Contains(names[0], " ") || !strings.Contains(names[1], " ")

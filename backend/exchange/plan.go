@@ -1,4 +1,5 @@
-// Package exchange brings records in from files and writes them out: logs of other systems, tables, and Holdfast's own JSON Lines.
+// Package exchange imports and exports records. It reads incident logs of other systems, tables (CSV and XLSX) and Holdfast's own JSON
+// Lines export, each as a Source of items. Plan counts what an import would do, and Run stores it.
 package exchange
 
 import (
@@ -12,47 +13,47 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Action is the action of every edit that an import makes. It needs its own permission, and life cycles do not bind it: what another system let happen,
-// happened.
+// Action is the action of every edit that an import makes. It needs its own permission and bypasses workflows, because the history from
+// another system has already happened.
 const Action = "import"
 
-// Item is one record to bring in, or one part of the file that cannot be read.
+// Item is one record to import, or one part of the file that cannot be read.
 type Item struct {
-	Line      int // where it begins in the file, from 1
-	Title     string
-	Kind      string
-	Space     record.Space // where it belongs; empty: the space that the import goes to
-	Record    record.ID
-	Mutations []record.Mutation
-	Steps     int    // rows of the file that become steps of its history
-	Fresh     bool   // the record does not exist yet
-	Along     bool   // a line names it that is of another record
-	Rest      bool   // what one edit could not hold of the item before it, with which it is counted and judged
-	Number    string // that a new record had where the export was written
-	Skip      string // why there is nothing to do; empty: something is
-	Problem   string // why the line cannot be read; the rest is empty then
-	Piece     *Piece // of an attached file; there is nothing to write then
-	Matches   []Match
-	Lacks     []string // what a new record is asked for and this one does not have, as people call it
-	Kept      []string // what the source says otherwise and was changed here, as people call it
-	LeftOut   []string // what the source says of a new record and its kind has no place for, as people call it
+	Line          int // first line in the file, counted from 1
+	Title         string
+	Kind          string
+	Space         record.Space // empty means the import's target space
+	Record        record.ID
+	Mutations     []record.Mutation
+	Steps         int        // number of rows that become steps of its history
+	IsNew         bool       // the record does not exist yet
+	Along         bool       // the record has no line of its own; another record's line refers to it
+	Continuation  bool       // the overflow of the previous item, which did not fit one edit; counted and validated with it
+	Number        string     // the number that a new record had in the exporting site
+	Skip          string     // why there is nothing to do; empty if there is
+	Problem       string     // why the line cannot be imported; the other fields are then empty
+	Chunk         *FileChunk // a chunk of an attachment; the item then has no mutations
+	Matches       []Match
+	MissingFields []string // labels of the required fields that a new record lacks
+	Kept          []string // labels of the fields that differ in the source but were edited locally
+	LeftOut       []string // labels of the source's values for which the new record's kind has no field
 
 	Warnings    []Warning
 	Differences []Difference
-	Remembers   bool // it is skipped, and its mutations only keep what the source said
+	FactsOnly   bool // the item counts as skipped, and its mutations only store the source's facts
 }
 
-func (i *Item) leaveOut(what string) {
+func (i *Item) addLeftOut(what string) {
 	if !slices.Contains(i.LeftOut, what) {
 		i.LeftOut = append(i.LeftOut, what)
 	}
 }
 
-// recordBytesMax leaves room in an edit for what stands around the values.
+// recordBytesMax leaves room in an edit for the encoding around the values.
 const recordBytesMax = limit.EditBytesMax - limit.MutationsMax*64
 
-// bound refuses a record that no edit can hold.
-func (i *Item) bound() {
+// checkSize sets Problem if the record does not fit into one edit.
+func (i *Item) checkSize() {
 	bytes := 0
 	for n := range i.Mutations {
 		bytes += len(i.Mutations[n].Value)
@@ -66,14 +67,15 @@ func (i *Item) bound() {
 	}
 }
 
-// Match is a name in the file that stands for a record that is here.
+// Match is a name in the file that was resolved to an existing record.
 type Match struct {
 	Line       int
 	Kind, Name string
-	Known
+	DirectoryEntry
 }
 
-// Source reads a file item by item; io.EOF ends it. A part that cannot be read comes as an Item with a Problem and stops nothing else.
+// Source reads a file item by item and returns io.EOF at the end. A part that cannot be read is returned as an Item with a Problem and
+// does not stop the import.
 type Source interface {
 	Next() (Item, error)
 }
@@ -84,7 +86,7 @@ type LineProblem struct {
 	Reason string
 }
 
-// problemsMax bounds how many problems a summary names; all are counted.
+// problemsMax bounds how many problems a summary lists; all are counted.
 const problemsMax = 200
 
 // samplesMax is how many titles a summary shows.
@@ -100,21 +102,21 @@ type Summary struct {
 	ProblemCount int
 	Samples      []string
 	Matches      []Match                   // the first ones, each name once
-	Lacks        map[string]int            // new records that lack something, by what they lack
-	Kept         map[string]int            // records in which something was changed here and stays, by what that is
-	LeftOut      map[string]map[string]int // new records of which something is left out, by kind and what that is
-	Records      []record.ID               // of a run: what it brought, and what it found here already
+	Lacks        map[string]int            // number of new records, by the required field that they lack
+	Kept         map[string]int            // number of records that keep a local edit, by field label
+	LeftOut      map[string]map[string]int // number of new records with an omitted value, by kind and field label
+	Records      []record.ID               // after Run: the records that were imported or already existed
 
 	Warnings        []Warning    // one for each cause and column
 	Differences     []Difference // the first ones
 	DifferenceCount int
-	Newcomers       map[record.ID]string // the names of who and what comes along, as differences may refer to them
+	Newcomers       map[record.ID]string // titles of new referenced records, because differences may refer to them
 }
 
-// matchesMax bounds how many matches a summary names.
+// matchesMax bounds how many matches a summary lists.
 const matchesMax = 200
 
-// NewSummary counts nothing yet.
+// NewSummary returns an empty summary.
 func NewSummary() Summary {
 	return Summary{
 		Create: map[string]int{}, Reasons: map[string]int{}, Lacks: map[string]int{}, Kept: map[string]int{}, LeftOut: map[string]map[string]int{},
@@ -123,7 +125,7 @@ func NewSummary() Summary {
 }
 
 func (s *Summary) count(item *Item) {
-	if item.Piece != nil && !item.Piece.Last() || item.Rest && item.Problem == "" {
+	if item.Chunk != nil && !item.Chunk.IsLast() || item.Continuation && item.Problem == "" {
 		return
 	}
 	s.countDifferences(item)
@@ -144,12 +146,12 @@ func (s *Summary) count(item *Item) {
 		s.Skip++
 		s.Reasons[item.Skip]++
 		return
-	case item.Fresh:
+	case item.IsNew:
 		s.Create[item.Kind]++
 	default:
 		s.Change++
 	}
-	for _, lacking := range item.Lacks {
+	for _, lacking := range item.MissingFields {
 		s.Lacks[lacking]++
 	}
 	for _, what := range item.LeftOut {
@@ -165,7 +167,8 @@ func (s *Summary) count(item *Item) {
 	}
 }
 
-// Plan reads the whole source and counts, changing nothing. progress hears how many lines of it are done, without who and what came along with them.
+// Plan reads the whole source and counts what Run would do, without changing anything. progress receives the number of items done, not
+// counting referenced records.
 func Plan(ctx context.Context, source Source, progress func(done int)) (Summary, error) {
 	summary := NewSummary()
 	for done := 0; ; {
@@ -179,7 +182,7 @@ func Plan(ctx context.Context, source Source, progress func(done int)) (Summary,
 		if err != nil {
 			return summary, err
 		}
-		item.bound()
+		item.checkSize()
 		summary.count(&item)
 		if !item.Along {
 			done++
@@ -188,28 +191,29 @@ func Plan(ctx context.Context, source Source, progress func(done int)) (Summary,
 	}
 }
 
-// Appender makes edits durable.
+// Appender stores edits durably.
 type Appender interface {
 	Append(ctx context.Context, drafts ...record.Draft) ([]record.EditID, error)
 }
 
-// Run brings in everything of the source as edits of author in space, batch by batch; while one is being stored, the next is read. progress hears how many
-// lines are stored or need not be. When ctx ends, what is in stays in, and the summary tells how much that is.
+// Run imports the source as edits of author in space. It reads the next batch while the previous one is being stored. progress receives
+// the number of items stored or skipped. If ctx is cancelled, stored batches remain, and the summary counts them.
 func Run(ctx context.Context, source Source, to Appender, space record.Space, author record.ID, progress func(done int)) (Summary, error) {
 	r := runner{to: to, space: space, author: author, summary: NewSummary(), progress: progress}
-	err := r.all(ctx, source)
-	if late := r.landed(); err == nil {
+	err := r.run(ctx, source)
+	if late := r.awaitBatch(); err == nil {
 		err = late
 	}
 	return r.summary, err
 }
 
-// What one step stores: so many records, or so many bytes of large ones. What a person saves meanwhile waits for one step at most.
+// A batch ends at this many records or this many bytes. An edit that a person saves during an import waits for at most one batch.
 const (
-	stepDrafts = limit.BatchEdits / 2
-	stepBytes  = 2 << 20
+	batchDrafts = limit.BatchEdits / 2
+	batchBytes  = 2 << 20
 )
 
+// runner holds the state of one Run.
 type runner struct {
 	to      Appender
 	space   record.Space
@@ -220,18 +224,18 @@ type runner struct {
 	done     int
 
 	drafts  []record.Draft
-	waiting []Item // of drafts
-	bytes   int    // of drafts
+	pending []Item // the items of drafts
+	bytes   int    // the size of drafts
 
-	storing chan error // gives what became of stored; nil: nothing is being stored
-	stored  []Item
+	storing  chan error // receives the result of storing inFlight; nil if no batch is being stored
+	inFlight []Item
 }
 
-func (r *runner) all(ctx context.Context, source Source) error {
+func (r *runner) run(ctx context.Context, source Source) error {
 	for {
 		item, err := source.Next()
 		if errors.Is(err, io.EOF) {
-			return r.store(ctx)
+			return r.flush(ctx)
 		}
 		if err == nil {
 			err = ctx.Err()
@@ -239,14 +243,14 @@ func (r *runner) all(ctx context.Context, source Source) error {
 		if err != nil {
 			return err
 		}
-		item.bound()
+		item.checkSize()
 		if err := r.add(ctx, &item); err != nil {
 			return err
 		}
 	}
 }
 
-// count takes note of items that are done with.
+// count adds finished items to the summary and reports progress.
 func (r *runner) count(items ...Item) {
 	for i := range items {
 		r.summary.count(&items[i])
@@ -261,7 +265,7 @@ func (r *runner) count(items ...Item) {
 }
 
 func (r *runner) add(ctx context.Context, item *Item) error {
-	if item.Problem != "" || item.Skip != "" && !item.Remembers || item.Piece != nil {
+	if item.Problem != "" || item.Skip != "" && !item.FactsOnly || item.Chunk != nil {
 		r.count(*item)
 		return nil
 	}
@@ -269,19 +273,19 @@ func (r *runner) add(ctx context.Context, item *Item) error {
 		return fault.New(fault.Invalid, "exchange.Run", "The import needs a site to put the records into.")
 	}
 	r.drafts = append(r.drafts, item.Draft(r.space, r.author))
-	r.waiting = append(r.waiting, *item)
+	r.pending = append(r.pending, *item)
 	for i := range item.Mutations {
 		r.bytes += len(item.Mutations[i].Value)
 	}
-	if len(r.drafts) < stepDrafts && r.bytes < stepBytes {
+	if len(r.drafts) < batchDrafts && r.bytes < batchBytes {
 		return nil
 	}
-	return r.store(ctx)
+	return r.flush(ctx)
 }
 
-// store begins to store what is waiting, once what is being stored has landed.
-func (r *runner) store(ctx context.Context) error {
-	if err := r.landed(); err != nil || len(r.drafts) == 0 {
+// flush waits for the previous batch and starts storing the pending one.
+func (r *runner) flush(ctx context.Context) error {
+	if err := r.awaitBatch(); err != nil || len(r.drafts) == 0 {
 		return err
 	}
 	storing, drafts := make(chan error, 1), r.drafts
@@ -289,13 +293,13 @@ func (r *runner) store(ctx context.Context) error {
 		_, err := r.to.Append(ctx, drafts...)
 		storing <- err
 	}()
-	r.storing, r.stored = storing, r.waiting
-	r.drafts, r.waiting, r.bytes = nil, nil, 0
+	r.storing, r.inFlight = storing, r.pending
+	r.drafts, r.pending, r.bytes = nil, nil, 0
 	return nil
 }
 
-// landed waits for what is being stored, and counts it.
-func (r *runner) landed() error {
+// awaitBatch waits for the batch that is being stored, and counts it.
+func (r *runner) awaitBatch() error {
 	if r.storing == nil {
 		return nil
 	}
@@ -304,10 +308,10 @@ func (r *runner) landed() error {
 	if err != nil {
 		return err
 	}
-	r.count(r.stored...)
+	r.count(r.inFlight...)
 	return nil
 }
 
-func unreadable(sentence string, err error) error {
+func invalidFileError(sentence string, err error) error {
 	return &fault.Fault{Code: fault.Invalid, Op: "exchange.Read", Sentence: sentence, Err: err}
 }

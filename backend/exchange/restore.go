@@ -10,28 +10,28 @@ import (
 
 func parseTime(text string) (time.Time, error) { return time.Parse(timeLayout, text) }
 
-// opOf tells which mutation brings a field's value back.
-var opOf = map[record.Rule]record.Op{
+// opForRule is the operation that sets a single-valued field, by merge rule.
+var opForRule = map[record.Rule]record.Op{
 	record.RuleRegister: record.OpSet, record.RuleUnique: record.OpSet, record.RuleText: record.OpText, record.RuleState: record.OpTransition,
 }
 
-// mutations makes the edit that brings the record back as it was, each part by who did it when it was done. The number is given out anew: an export lists
-// records by number, so an empty site gives the same ones.
-func (l *line) mutations(kind *record.Kind) ([]record.Mutation, error) {
-	b := restorer{line: l, mutations: make([]record.Mutation, 0, l.parts())}
+// mutations returns the mutations that recreate the record, each with its original author and time. The number is assigned anew; an
+// export is sorted by number, so an empty site assigns the same ones.
+func (l *exportLine) mutations(kind *record.Kind) ([]record.Mutation, error) {
+	b := restorer{line: l, mutations: make([]record.Mutation, 0, l.maxMutations())}
 	b.add(l.Created, record.Mutation{Op: record.OpCreate, Kind: kind.Name})
 	for _, value := range l.Values {
-		op, ok := opOf[record.Rule(value.Rule)]
-		if !ok || value.Field == record.FieldArchived { // the line says so itself
+		op, ok := opForRule[record.Rule(value.Rule)]
+		if !ok || value.Field == record.FieldArchived { // the line's Archived flag covers this
 			continue
 		}
-		parsed, err := valueOf(value.Value)
+		parsed, err := valueFromJSON(value.Value)
 		if err != nil {
 			return nil, err
 		}
 		b.add(value.origin, record.Mutation{Op: op, Field: value.Field, Value: parsed})
 	}
-	if err := b.groups(); err != nil {
+	if err := b.addCollections(); err != nil {
 		return nil, err
 	}
 	if l.Archived {
@@ -40,8 +40,8 @@ func (l *line) mutations(kind *record.Kind) ([]record.Mutation, error) {
 	return b.mutations, nil
 }
 
-// parts counts the mutations that the record takes at most.
-func (l *line) parts() int {
+// maxMutations returns an upper bound on the number of mutations for the record.
+func (l *exportLine) maxMutations() int {
 	count := 2 + len(l.Values) + len(l.Sums)
 	for _, group := range l.Members {
 		count += len(group)
@@ -53,25 +53,25 @@ func (l *line) parts() int {
 }
 
 type restorer struct {
-	line      *line
+	line      *exportLine
 	mutations []record.Mutation
-	at        string // an instant of the line
+	at        string // the last time text that was parsed; on is its stamp
 	on        clock.Stamp
 }
 
 func (b *restorer) add(o origin, m record.Mutation) {
-	if o.At != b.at { // most of a record is of one instant
-		b.at, b.on = o.At, o.on()
+	if o.At != b.at { // most mutations of a record share one time
+		b.at, b.on = o.At, o.stamp()
 	}
 	m.Record, m.By, m.On = b.line.ID, o.By, b.on
 	b.mutations = append(b.mutations, m)
 }
 
-// groups adds sets, lists and counters, by field name so that equal lines give equal edits.
-func (b *restorer) groups() error {
+// addCollections adds sets, lists and counters, sorted by field name so that equal lines produce equal edits.
+func (b *restorer) addCollections() error {
 	for _, field := range sortedKeys(b.line.Members) {
 		for _, member := range b.line.Members[field] {
-			value, err := valueOf(member)
+			value, err := valueFromJSON(member)
 			if err != nil {
 				return err
 			}
@@ -80,7 +80,7 @@ func (b *restorer) groups() error {
 	}
 	for _, field := range sortedKeys(b.line.Items) {
 		for _, item := range b.line.Items[field] {
-			value, err := valueOf(item.Value)
+			value, err := valueFromJSON(item.Value)
 			if err != nil {
 				return err
 			}

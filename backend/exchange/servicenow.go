@@ -17,12 +17,12 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// Views tells what is here already.
+// Views looks up existing records. View returns nil if there is no such record.
 type Views interface {
 	View(id record.ID) (*record.State, error)
 }
 
-// logRow is one row with its line.
+// logRow is one parsed row of an incident log.
 type logRow struct {
 	line  int
 	count int
@@ -30,28 +30,29 @@ type logRow struct {
 	cells map[string]string
 }
 
-// Log reads a log of incidents in the form of the "Incident management process enriched event log" (UCI, 2019): one row is one state of one incident, in order
-// of a modification count. Records that it needs (people, teams, categories, locations) come before the incident that names them.
+// Log is the Source for an incident log in the form of the "Incident management process enriched event log" (UCI, 2019): each row is
+// one state of one incident, ordered by a modification count. The people, teams, categories and locations that an incident refers to
+// are returned before it.
 type Log struct {
-	namer
+	itemQueue
 	mapping config.Mapping
 	groups  [][]logRow
 }
 
-// ReadLog reads the whole log and groups its rows by incident. Incidents get ids that follow from the space and the source's number, so that a second import
-// finds them.
+// ReadLog reads the whole log and groups its rows by incident. Incident ids are derived from the space and the source's number, so that
+// a second import finds them.
 func ReadLog(from io.ReadSeeker, mapping config.Mapping, space record.Space, views Views) (*Log, error) {
-	l := &Log{mapping: mapping, namer: newNamer(space, views)}
+	l := &Log{mapping: mapping, itemQueue: newItemQueue(space, views)}
 	rows, err := tabular.Open(from, tabular.Options{})
 	if err != nil {
 		return nil, err
 	}
 	if rows.Question != nil {
-		return nil, unreadable("The "+rows.Question.About+" of the file cannot be told for certain. Save it as CSV in UTF-8.", nil)
+		return nil, invalidFileError("The "+rows.Question.About+" of the file cannot be told for certain. Save it as CSV in UTF-8.", nil)
 	}
-	header := headingsFor(&mapping, rows.Headings)
+	header := canonicalHeadings(&mapping, rows.Headings)
 	if missing := missingColumn(&mapping, header); missing != "" {
-		return nil, unreadable("The file has no column "+missing+". Choose another mapping, or another file.", nil)
+		return nil, invalidFileError("The file has no column "+missing+". Choose another mapping, or another file.", nil)
 	}
 	at := map[string]int{}
 	for {
@@ -63,10 +64,10 @@ func ReadLog(from io.ReadSeeker, mapping config.Mapping, space record.Space, vie
 			return nil, err
 		}
 		if row.Problem != "" {
-			l.refuse(row.Line, row.Problem)
+			l.reject(row.Line, row.Problem)
 			continue
 		}
-		l.take(header, row.Cells, row.Line, at)
+		l.addRow(header, row.Cells, row.Line, at)
 	}
 	for _, group := range l.groups {
 		slices.SortStableFunc(group, func(a, b logRow) int { return a.count - b.count })
@@ -74,12 +75,12 @@ func ReadLog(from io.ReadSeeker, mapping config.Mapping, space record.Space, vie
 	return l, nil
 }
 
-// IsLog reports whether a table with these headings is a log that the mapping knows.
+// IsLog reports whether the headings include every column that the log mapping requires.
 func IsLog(mapping *config.Mapping, headings []string) bool {
-	return missingColumn(mapping, headingsFor(mapping, headings)) == ""
+	return missingColumn(mapping, canonicalHeadings(mapping, headings)) == ""
 }
 
-func columnsOf(mapping *config.Mapping) []string {
+func requiredColumns(mapping *config.Mapping) []string {
 	columns := []string{mapping.Number, mapping.Step, mapping.StepAt, mapping.StepBy, mapping.StateField}
 	for _, field := range mapping.Fields {
 		columns = append(columns, field.Column)
@@ -87,10 +88,10 @@ func columnsOf(mapping *config.Mapping) []string {
 	return columns
 }
 
-// headingsFor gives the headings as the mapping writes them. "Incident State" is incident_state.
-func headingsFor(mapping *config.Mapping, headings []string) []string {
+// canonicalHeadings returns the headings in the mapping's spelling: "Incident State" becomes incident_state.
+func canonicalHeadings(mapping *config.Mapping, headings []string) []string {
 	known := map[string]string{}
-	for _, column := range slices.Concat(columnsOf(mapping), []string{mapping.OpenedAt, mapping.OpenedBy}, mapping.Title, mapping.Facts) {
+	for _, column := range slices.Concat(requiredColumns(mapping), []string{mapping.OpenedAt, mapping.OpenedBy}, mapping.Title, mapping.Facts) {
 		known[vocabulary.Plain(column)] = column
 	}
 	named := slices.Clone(headings)
@@ -103,7 +104,7 @@ func headingsFor(mapping *config.Mapping, headings []string) []string {
 }
 
 func missingColumn(mapping *config.Mapping, header []string) string {
-	for _, column := range columnsOf(mapping) {
+	for _, column := range requiredColumns(mapping) {
 		if !slices.Contains(header, column) {
 			return column
 		}
@@ -111,8 +112,8 @@ func missingColumn(mapping *config.Mapping, header []string) string {
 	return ""
 }
 
-// take puts one row into its incident's group, or refuses it.
-func (l *Log) take(header, cells []string, line int, at map[string]int) {
+// addRow adds a row to its incident's group, or rejects it. at maps incident numbers to indexes in groups.
+func (l *Log) addRow(header, cells []string, line int, at map[string]int) {
 	row := logRow{line: line, cells: make(map[string]string, len(header))}
 	for i, column := range header {
 		if cell := strings.TrimSpace(cells[i]); cell != l.mapping.Missing {
@@ -121,22 +122,22 @@ func (l *Log) take(header, cells []string, line int, at map[string]int) {
 	}
 	number := row.cells[l.mapping.Number]
 	if number == "" {
-		l.refuse(line, "The line names no incident.")
+		l.reject(line, "The line names no incident.")
 		return
 	}
-	count, isWhole := wholeNumber(row.cells[l.mapping.Step])
+	count, isWhole := parseInteger(row.cells[l.mapping.Step])
 	if !isWhole {
-		l.refuse(line, fmt.Sprintf("%q is not a modification count.", row.cells[l.mapping.Step]))
+		l.reject(line, fmt.Sprintf("%q is not a modification count.", row.cells[l.mapping.Step]))
 		return
 	}
 	row.count = int(count)
 	var err error
-	if row.at, err = l.when(row.cells[l.mapping.StepAt]); err != nil {
-		l.refuse(line, fmt.Sprintf("%q is not a date such as %s.", row.cells[l.mapping.StepAt], l.mapping.DateLayout))
+	if row.at, err = l.parseTime(row.cells[l.mapping.StepAt]); err != nil {
+		l.reject(line, fmt.Sprintf("%q is not a date such as %s.", row.cells[l.mapping.StepAt], l.mapping.DateLayout))
 		return
 	}
 	if _, ok := l.mapping.States[row.cells[l.mapping.StateField]]; !ok {
-		l.refuse(line, fmt.Sprintf("The mapping knows no state %q.", row.cells[l.mapping.StateField]))
+		l.reject(line, fmt.Sprintf("The mapping knows no state %q.", row.cells[l.mapping.StateField]))
 		return
 	}
 	place, seen := at[number]
@@ -148,19 +149,19 @@ func (l *Log) take(header, cells []string, line int, at map[string]int) {
 	l.groups[place] = append(l.groups[place], row)
 }
 
-func (l *Log) when(text string) (time.Time, error) {
+func (l *Log) parseTime(text string) (time.Time, error) {
 	return time.ParseInLocation(l.mapping.DateLayout, text, l.mapping.Zone)
 }
 
-// Count gives how many items are still to come, as far as can be told: incidents and refused lines, without the records that they name.
+// Count returns the number of remaining incidents and rejected lines. It cannot foresee the records that they refer to.
 func (l *Log) Count() int { return len(l.queue) + len(l.groups) }
 
-// Next gives the next record or refused line.
+// Next implements Source.
 func (l *Log) Next() (Item, error) {
 	if len(l.queue) == 0 && len(l.groups) > 0 {
 		group := l.groups[0]
 		l.groups = l.groups[1:]
-		if err := l.incident(group); err != nil {
+		if err := l.queueIncident(group); err != nil {
 			return Item{}, err
 		}
 	}
@@ -172,33 +173,33 @@ func (l *Log) Next() (Item, error) {
 	return item, nil
 }
 
-// incident queues the records that the group names, and the incident.
-func (l *Log) incident(group []logRow) error {
+// queueIncident queues an incident after the records that it refers to. Steps that were imported earlier are skipped.
+func (l *Log) queueIncident(group []logRow) error {
 	number := group[0].cells[l.mapping.Number]
-	item := Item{Line: group[0].line, Kind: ticket.Incident, Record: l.id(ticket.Incident, number), Fresh: true}
+	item := Item{Line: group[0].line, Kind: ticket.Incident, Record: l.deriveID(ticket.Incident, number), IsNew: true}
 	existing, err := l.views.View(item.Record)
 	if err != nil {
 		return err
 	}
 	last := -1
 	if existing != nil {
-		item.Fresh = false
+		item.IsNew = false
 		last = int(existing.Shown(trait.FieldSource).AsNamed()["steps"].AsInteger())
 	}
-	b := builder{log: l, item: &item, previous: map[string]string{}, steps: map[int]int{}, existing: existing}
+	b := incidentBuilder{log: l, item: &item, previous: map[string]string{}, steps: map[int]int{}, existing: existing}
 	for i := range group {
 		if group[i].count <= last {
-			b.remember(&group[i])
+			b.setPrevious(&group[i])
 			continue
 		}
-		if err := b.step(&group[i], item.Fresh && item.Steps == 0); err != nil {
+		if err := b.addStep(&group[i], item.IsNew && item.Steps == 0); err != nil {
 			return err
 		}
 	}
 	if item.Steps == 0 {
 		item.Skip = "The incident is here already, with all its steps."
 	} else {
-		b.facts(&group[len(group)-1])
+		b.addSourceFacts(&group[len(group)-1])
 	}
 	item.Title = l.title(&group[0])
 	l.queue = append(l.queue, item)

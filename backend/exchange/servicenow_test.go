@@ -18,22 +18,22 @@ import (
 
 const space = record.Space("site/LYO")
 
-// sourceLog is the real log, which lies beside the project.
+// sourceLog is the real log, which is stored outside the repository.
 var sourceLog = testinput.Shared("data/incident_event_log.csv")
 
-type nothingHere struct{}
+type emptyViews struct{}
 
-func (nothingHere) View(record.ID) (*record.State, error) { return nil, nil }
+func (emptyViews) View(record.ID) (*record.State, error) { return nil, nil }
 
-// collected keeps what a run would have stored.
-type collected struct{ drafts []record.Draft }
+// recordingAppender collects the drafts that a run would have stored.
+type recordingAppender struct{ drafts []record.Draft }
 
-func (c *collected) Append(_ context.Context, drafts ...record.Draft) ([]record.EditID, error) {
+func (c *recordingAppender) Append(_ context.Context, drafts ...record.Draft) ([]record.EditID, error) {
 	c.drafts = append(c.drafts, drafts...)
 	return make([]record.EditID, len(drafts)), nil
 }
 
-// mapping gives the one that every site starts with.
+// mapping returns the log mapping of the starter configuration.
 func mapping(t testing.TB) config.Mapping {
 	t.Helper()
 	tree, err := config.Starter()
@@ -49,7 +49,7 @@ func mapping(t testing.TB) config.Mapping {
 
 func readLog(t testing.TB, text string) *exchange.Log {
 	t.Helper()
-	log, err := exchange.ReadLog(strings.NewReader(text), mapping(t), space, nothingHere{})
+	log, err := exchange.ReadLog(strings.NewReader(text), mapping(t), space, emptyViews{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -61,7 +61,7 @@ func TestRealLogBecomesIncidentsWithEveryStep(t *testing.T) {
 	if err != nil {
 		t.Fatalf("the real log is missing: %v", err)
 	}
-	to := &collected{}
+	to := &recordingAppender{}
 	summary, err := exchange.Run(t.Context(), readLog(t, string(raw)), to, space, record.ID{}, func(int) {})
 	if err != nil {
 		t.Fatal(err)
@@ -78,7 +78,7 @@ func TestRealLogBecomesIncidentsWithEveryStep(t *testing.T) {
 	checkSteps(t, to.drafts)
 }
 
-// checkSteps holds every step against its row: a person and a time, one entry in the work log.
+// checkSteps checks that every step has a person, a time and one work log entry.
 func checkSteps(t *testing.T, drafts []record.Draft) {
 	t.Helper()
 	steps := 0
@@ -132,7 +132,7 @@ func TestBadLinesStopNothingElse(t *testing.T) {
 }
 
 func TestFileWithoutTheColumnsIsRefusedWithTheirName(t *testing.T) {
-	_, err := exchange.ReadLog(strings.NewReader("number,state\n"), mapping(t), space, nothingHere{})
+	_, err := exchange.ReadLog(strings.NewReader("number,state\n"), mapping(t), space, emptyViews{})
 	if err == nil || !strings.Contains(err.Error(), "sys_mod_count") {
 		t.Errorf("got %v, want the missing column's name", err)
 	}
@@ -158,7 +158,7 @@ func TestHeldStatesSayWhatTheyWaitFor(t *testing.T) {
 		return "INC1," + state + "," + count + ",Caller 1,Ann,29-02-2016 01:16,Bob,29-02-2016 01:23,Phone,Lyon,Mail,Box,Slow,2 - Medium,2 - Medium,3 - Moderate,Desk,?,?"
 	}
 	rows := []string{heading, row("0", "New"), row("1", "Awaiting Vendor"), row("2", "Awaiting User Info"), row("3", "Active"), row("4", "Resolved")}
-	to := &collected{}
+	to := &recordingAppender{}
 	if _, err := exchange.Run(t.Context(), readLog(t, strings.Join(rows, "\n")), to, space, record.ID{}, func(int) {}); err != nil {
 		t.Fatal(err)
 	}

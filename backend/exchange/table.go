@@ -17,92 +17,93 @@ import (
 	"holdfast/backend/format/tabular"
 )
 
-// Surroundings are what a table is brought into.
+// TableOptions describes the site that a table is imported into, and what earlier passes over the file found.
 type Surroundings struct {
 	Space record.Space
 	Views Views
 	Here  *Directory
-	// Choice gives the key that a word stands for in a field that takes one of several, or "".
+	// Choice returns the key that a word stands for in a choice field, or "".
 	Choice func(kind, field, word string) string
-	// Phase gives the phase of a state in the life cycle of a kind: open, paused, resolved or closed.
+	// Phase returns the phase of a workflow state: open, paused, resolved or closed.
 	Phase func(kind, state string) string
-	// Initial gives the state that a new record of a kind starts in; nil: none does.
+	// Initial returns the initial state of a kind. It may be nil.
 	Initial  func(kind string) string
-	Zone     *time.Location // of times that name none; nil: UTC
-	Columns  []string       // the headings, where the table was opened before
-	Kept     bool           // the mapping is one of an earlier table with the same headings
+	Zone     *time.Location // for times without a zone; nil means UTC
+	Columns  []string       // the headings, if the table was opened before
+	Kept     bool           // the mapping was saved for an earlier table with the same headings
 	Outdated bool           // that mapping was saved by a release that did not ask for the kind
 	Now      time.Time
-	Agent    bool // the rows are what devices tell of themselves
-	// Corrected are the fields that people named for some columns, where those of the others are still to be proposed.
+	Agent    bool // the rows come from an inventory agent
+	// Corrected holds the fields that the user chose for some columns while those of the others are still to be suggested.
 	Corrected map[string]string
-	// Surveyed is what was found out when the same file was read with the same mapping; nil: all rows are looked at once before the first becomes a record.
+	// Survey is the result of an earlier read of the same file with the same mapping. If it is nil, ReadTable scans all rows first.
 	Surveyed *Survey
-	Looked   func(rows int) // hears how many rows were looked at; nil: nobody does
+	Looked   func(rows int) // receives the number of rows scanned so far; may be nil
 }
 
-// Table reads a table whose rows become records.
+// Table is the Source that turns the rows of a table into records.
 type Table struct {
-	namer
+	itemQueue
 	Layout
-	rows    *tabular.Table
-	kind    *record.Kind // of the row that is read
-	most    *record.Kind // of the list
-	kinds   record.Catalogue
-	around  Surroundings
-	targets []string            // what each column goes into in records of kind; "": nothing
-	places  map[string][]string // the same for each kind that rows have become
-	order   []int               // the columns: of several that go into one field the first with a value counts
-	keys    int                 // the column of the key, or -1
-	// identifying are the fields that tell a record from all others, such as an asset's tag, in the order in which they count; none: its number does, or its name.
-	identifying []record.Definition
-	lines       map[alias]int      // of the values in these fields
-	matched     map[alias]bool     // names that a match was told of
-	seen        map[record.ID]bool // records of rows further up
-	taken       map[alias]bool     // names further up that only one may have
-	meanings    map[choiceWord]keyOfWord
-	own         map[string]record.ID // rows by name and number, where rows refer to each other
-	ownKinds    map[record.ID]string // what these rows become
-	spelt       map[alias]string     // names of what is not here, as the table writes them first
-	dated       map[alias]byDate     // what is here under the names of dated rows
+	rows          *tabular.Table
+	kind          *record.Kind // the kind of the current row
+	defaultKind   *record.Kind // the kind that the mapping names
+	kinds         record.Catalogue
+	options       Surroundings
+	targets       []string            // the field of each column for the current kind; "" if the column is not imported
+	targetsByKind map[string][]string // targets for each kind seen so far
+	order         []int               // column indexes by precedence: of several columns for one field, the first with a value wins
+	keyColumn     int                 // index of the key column, or -1
+	// identifying lists the unique fields that identify a record, such as an asset's tag, by precedence. If it is empty, records are
+	// identified by number or name.
+	identifying     []record.Definition
+	identifierLines map[nameKey]int    // the line of each value seen in those fields
+	matched         map[nameKey]bool   // names whose match was already reported
+	seen            map[record.ID]bool // records of earlier rows
+	taken           map[nameKey]bool   // unique names used by earlier rows
+	choiceCache     map[choiceWord]choiceResult
+	rowIDs          map[string]record.ID // the table's own rows by name and number, if rows refer to each other
+	rowKinds        map[record.ID]string // the kinds of those rows
+	firstSpellings  map[nameKey]string   // the first spelling of each new name
+	dated           map[nameKey]byDate   // cache of existing dated records by name
 
 	checkout checkout
-	warnings []Warning // of the row that is read
+	warnings []Warning // for the current row
 
-	completed map[record.ID]bool // people who are here and got what they lacked
+	completed map[record.ID]bool // existing people whose missing details were already filled in
 	Survey
 }
 
-// Survey is what all rows of a table tell together.
+// Survey holds what a first pass over all rows found out.
 type Survey struct {
-	Rows       int // that the table has
-	opened     tabular.Options
-	shown      Layout // without its mapping
-	acquainted acquaintances
-	orders     []dates.Order // of the dates in each column
-	zone       *time.Location
+	Rows        int // number of rows in the table
+	fileOptions tabular.Options
+	layout      Layout // samples, words and questions; no mapping
+	people      peopleIndex
+	dateOrders  []dates.Order // the date order of each column
+	zone        *time.Location
 }
 
-// ReadTable opens a table whose rows become records of the mapping's kind. A name in it stands for the one record of the directory that has it. Where the
-// layout has open questions there are no rows.
+// ReadTable opens a table whose rows become records of the mapping's kind. Names in it are resolved through the directory. If the
+// layout has unanswered questions, the rows must not be read.
 func ReadTable(from io.ReadSeeker, mapping TableMapping, kinds record.Catalogue, around Surroundings) (*Table, error) {
 	if around.Zone == nil {
 		around.Zone = time.UTC
 	}
 	t := &Table{
-		namer:     newNamer(around.Space, around.Views),
-		around:    around,
-		matched:   map[alias]bool{},
+		itemQueue: newItemQueue(around.Space, around.Views),
+		options:   around,
+		matched:   map[nameKey]bool{},
 		seen:      map[record.ID]bool{},
-		taken:     map[alias]bool{},
-		completed: map[record.ID]bool{}, dated: map[alias]byDate{},
-		lines:    map[alias]int{},
-		spelt:    map[alias]string{},
-		meanings: map[choiceWord]keyOfWord{},
+		taken:     map[nameKey]bool{},
+		completed: map[record.ID]bool{}, dated: map[nameKey]byDate{},
+		identifierLines: map[nameKey]int{},
+		firstSpellings:  map[nameKey]string{},
+		choiceCache:     map[choiceWord]choiceResult{},
 	}
 	t.Mapping, t.kinds, t.Headings = mapping, kinds, around.Columns
 	if around.Surveyed != nil {
-		t.opened = around.Surveyed.opened
+		t.fileOptions = around.Surveyed.fileOptions
 	}
 	if err := t.open(from); err != nil || t.Open() {
 		return t, err
@@ -111,36 +112,36 @@ func ReadTable(from io.ReadSeeker, mapping TableMapping, kinds record.Catalogue,
 		t.upgradeMapping()
 	}
 	if t.Mapping.Kind == "" || around.Kept {
-		if err := t.tellKind(from); err != nil || t.Open() {
+		if err := t.detect(from); err != nil || t.Open() {
 			return t, err
 		}
 	}
-	if err := t.arrange(kinds); err != nil {
+	if err := t.mapColumns(kinds); err != nil {
 		return t, err
 	}
-	if err := t.lookThrough(around.Surveyed); err != nil || t.Open() {
+	if err := t.ensureSurvey(around.Surveyed); err != nil || t.Open() {
 		return t, err
 	}
-	if t.namesItself() {
-		if err := t.meetRows(from); err != nil {
+	if t.hasSelfReferences() {
+		if err := t.indexRows(from); err != nil {
 			return t, err
 		}
 	}
 	return t, t.open(from)
 }
 
-// open reads up to the headings.
+// open reads the file from its start up to the headings.
 func (t *Table) open(from io.ReadSeeker) error {
 	rows, err := tabular.Open(from, tabular.Options{
-		Encoding:  cmp.Or(t.Mapping.Encoding, t.opened.Encoding),
-		Separator: cmp.Or(t.Mapping.Separator, t.opened.Separator),
-		Sheet:     cmp.Or(t.Mapping.Sheet, t.opened.Sheet),
+		Encoding:  cmp.Or(t.Mapping.Encoding, t.fileOptions.Encoding),
+		Separator: cmp.Or(t.Mapping.Separator, t.fileOptions.Separator),
+		Sheet:     cmp.Or(t.Mapping.Sheet, t.fileOptions.Sheet),
 		Columns:   t.Headings,
 	})
 	if err != nil {
 		return err
 	}
-	t.rows, t.Headings, t.opened = rows, rows.Headings, rows.Options
+	t.rows, t.Headings, t.fileOptions = rows, rows.Headings, rows.Options
 	if rows.Question != nil {
 		question := Question{About: rows.Question.About}
 		for _, choice := range rows.Question.Choices {
@@ -151,55 +152,55 @@ func (t *Table) open(from io.ReadSeeker) error {
 	return nil
 }
 
-// arrange settles which column goes where.
-func (t *Table) arrange(kinds record.Catalogue) error {
+// mapColumns decides which field each column goes into, suggesting a mapping if there is none.
+func (t *Table) mapColumns(kinds record.Catalogue) error {
 	t.Tool = vocabulary.Tool(t.Headings)
 	kind, known := kinds.Kind(t.Mapping.Kind)
 	if !known {
-		return unreadable(fmt.Sprintf("There is no kind of record called %q.", t.Mapping.Kind), nil)
+		return invalidFileError(fmt.Sprintf("There is no kind of record called %q.", t.Mapping.Kind), nil)
 	}
 	if !IsImported(kind) {
-		return unreadable("Records of kind "+kind.Label+" are made by Holdfast itself. Choose another kind.", nil)
+		return invalidFileError("Records of kind "+kind.Label+" are made by Holdfast itself. Choose another kind.", nil)
 	}
-	t.kind, t.most, t.identifying = kind, kind, identifying(kind)
+	t.kind, t.defaultKind, t.identifying = kind, kind, identifyingFields(kind)
 	if t.Mapping.Fields == nil {
 		suggested := SuggestTable(t.Headings, kind)
-		suggested.correct(t.around.Corrected)
+		suggested.applyCorrections(t.options.Corrected)
 		t.Mapping.Fields = suggested.Fields
 		if t.Mapping.Key == "" {
 			t.Mapping.Key = suggested.Key
 		}
 	}
-	if t.Mapping.State == "" && t.around.Initial != nil {
-		t.Mapping.State = t.around.Initial(kind.Name)
+	if t.Mapping.State == "" && t.options.Initial != nil {
+		t.Mapping.State = t.options.Initial(kind.Name)
 	}
 	for column, field := range t.Mapping.Fields {
-		if !takes(kind, field) {
-			return unreadable(fmt.Sprintf("The column %s is mapped to %s, which %s does not have.", column, field, kind.Label), nil)
+		if !canImportField(kind, field) {
+			return invalidFileError(fmt.Sprintf("The column %s is mapped to %s, which %s does not have.", column, field, kind.Label), nil)
 		}
 	}
-	t.keys, t.order = -1, nil
+	t.keyColumn, t.order = -1, nil
 	t.targets = make([]string, len(t.Headings))
 	for i, heading := range t.Headings {
 		t.targets[i] = t.FieldOf(heading)
 		t.order = append(t.order, i)
-		if t.keys < 0 && heading != "" && vocabulary.Plain(heading) == vocabulary.Plain(t.Mapping.Key) {
-			t.keys = i
+		if t.keyColumn < 0 && heading != "" && vocabulary.Plain(heading) == vocabulary.Plain(t.Mapping.Key) {
+			t.keyColumn = i
 		}
 	}
-	t.places = map[string][]string{kind.Name: t.targets}
+	t.targetsByKind = map[string][]string{kind.Name: t.targets}
 	t.checkout.holder, t.checkout.holderType, t.checkout.found = vocabulary.CheckoutColumns(t.Headings)
-	slices.SortStableFunc(t.order, func(a, b int) int { return t.lead(b) - t.lead(a) })
-	if !t.namesRecords() {
-		return unreadable(fmt.Sprintf("No column holds the %s. There are: %s. Say which one does.", kind.Title, strings.Join(t.Headings, ", ")), nil)
+	slices.SortStableFunc(t.order, func(a, b int) int { return t.columnPrecedence(b) - t.columnPrecedence(a) })
+	if !t.canIdentifyRecords() {
+		return invalidFileError(fmt.Sprintf("No column holds the %s. There are: %s. Say which one does.", kind.Title, strings.Join(t.Headings, ", ")), nil)
 	}
 	return nil
 }
 
-// Next gives the next record, or a record that the next one names.
+// Next implements Source. Records that a row refers to are returned before the row's own record.
 func (t *Table) Next() (Item, error) {
 	for len(t.queue) == 0 {
-		row, err := t.next()
+		row, err := t.nextRow()
 		if errors.Is(err, io.EOF) {
 			return Item{}, io.EOF
 		}
@@ -207,10 +208,10 @@ func (t *Table) Next() (Item, error) {
 			return Item{}, err
 		}
 		if row.Problem != "" {
-			t.refuse(row.Line, row.Problem)
+			t.reject(row.Line, row.Problem)
 			continue
 		}
-		if err := t.row(row); err != nil {
+		if err := t.queueRow(row); err != nil {
 			return Item{}, err
 		}
 	}
@@ -219,7 +220,7 @@ func (t *Table) Next() (Item, error) {
 	return item, nil
 }
 
-// cell gives what a row says for a field: of several columns the first that says anything.
+// cellOf returns the row's value for a field: the first non-empty cell among the columns mapped to it.
 func (t *Table) cellOf(cells []string, target string) string {
 	for _, i := range t.order {
 		if cell := strings.TrimSpace(cells[i]); t.targets[i] == target && cell != "" {
@@ -229,8 +230,8 @@ func (t *Table) cellOf(cells []string, target string) string {
 	return ""
 }
 
-// lead is 1 for a column that counts before others that go into the same field, and -1 for one that counts after them.
-func (t *Table) lead(column int) int {
+// columnPrecedence returns 1 for a column that outranks others mapped to the same field, -1 for a fallback column, and otherwise 0.
+func (t *Table) columnPrecedence(column int) int {
 	if vocabulary.Leads(t.Headings[column]) || t.checkout.found && column == t.checkout.holderType {
 		return 1
 	}
@@ -240,23 +241,25 @@ func (t *Table) lead(column int) int {
 	return 0
 }
 
-func (t *Table) columnOf(field string) string {
+// headingOf returns the heading of the first column mapped to a field, or "".
+func (t *Table) headingOf(field string) string {
 	if at := slices.Index(t.targets, field); at >= 0 {
 		return t.Headings[at]
 	}
 	return ""
 }
 
-func (t *Table) row(row tabular.Row) error {
-	if t.isNote(row.Cells) {
+// queueRow turns one row into an item that creates, updates, skips or rejects a record.
+func (t *Table) queueRow(row tabular.Row) error {
+	if t.isAnnotationRow(row.Cells) {
 		t.queue = append(t.queue, Item{Line: row.Line, Skip: "The line says something about the table, and is no row of it."})
 		return nil
 	}
-	if number := t.number(row.Cells); isRounded(number) {
-		t.refuse(
+	if number := t.sourceNumber(row.Cells); isRounded(number) {
+		t.reject(
 			row.Line,
 			fmt.Sprintf("The column %s says %q: the spreadsheet left out digits. Format the column as text or as a whole number, and save the file again.",
-				t.Headings[t.keys], number),
+				t.Headings[t.keyColumn], number),
 		)
 		return nil
 	}
@@ -264,105 +267,106 @@ func (t *Table) row(row tabular.Row) error {
 		return err
 	}
 	title, implied := t.titleOf(row.Cells)
-	item := Item{Line: row.Line, Kind: t.kind.Name, Title: title, Steps: 1, Fresh: true}
-	defer t.as(t.most)
-	t.as(t.kindNumbered(row.Cells))
-	double, problem, err := t.double(row)
+	item := Item{Line: row.Line, Kind: t.kind.Name, Title: title, Steps: 1, IsNew: true}
+	defer t.switchKind(t.defaultKind)
+	t.switchKind(t.kindFromNumber(row.Cells))
+	match, problem, err := t.findExisting(row)
 	if err != nil {
 		return err
 	}
-	here, err := t.identify(&item, row.Cells)
+	existing, err := t.assignID(&item, row.Cells)
 	if err != nil {
 		return err
 	}
-	if double != nil && !(t.seen[double.ID] && t.isNamesake(row.Cells)) {
-		here, item.Record, item.Space = double, double.ID, double.Space
+	if match != nil && !(t.seen[match.ID] && t.isDistinctPerson(row.Cells)) {
+		existing, item.Record, item.Space = match, match.ID, match.Space
 	}
-	t.as(t.kindOf(row.Cells, here))
+	t.switchKind(t.rowKind(row.Cells, existing))
 	item.Kind = t.kind.Name
 	skip := ""
-	if t.again(&item, row.Cells) {
+	if t.markSeen(&item, row.Cells) {
 		skip = "A line further up is of the same record."
-	} else if here != nil {
-		skip = t.standing(here)
+	} else if existing != nil {
+		skip = t.skipReason(existing)
 	}
-	if isKnownByName(t.kind) && here != nil || t.isListedByName() && skip != "" {
-		problem = "" // it does not matter that several records have the name: this row has been imported before
+	if isKnownByName(t.kind) && existing != nil || t.isListedByName() && skip != "" {
+		problem = "" // an ambiguous name does not matter, because this row has been imported before
 	}
 	switch {
 	case skip != "":
-		item.Skip, item.Fresh = skip, false
+		item.Skip, item.IsNew = skip, false
 	case problem != "":
-	case title == "" && double == nil:
-		problem = t.untitled(row.Cells)
-	case here != nil && isKnownByName(t.kind):
-		problem, err = t.complete(&item, row.Cells, here)
+	case title == "" && match == nil:
+		problem = t.missingTitleMessage(row.Cells)
+	case existing != nil && isKnownByName(t.kind):
+		problem, err = t.fillMissingFields(&item, row.Cells, existing)
 	default:
-		problem, err = t.fill(&item, row.Cells, here)
+		problem, err = t.buildMutations(&item, row.Cells, existing)
 	}
 	if err != nil {
 		return err
 	}
 	if problem != "" {
-		t.takeBack(&item)
-		t.refuse(row.Line, problem)
+		t.discardRow(&item)
+		t.reject(row.Line, problem)
 		return nil
 	}
-	if here != nil {
-		item.tellChanges(t.kind, here)
+	if existing != nil {
+		item.describeUpdates(t.kind, existing)
 	}
-	if item.Fresh && implied {
+	if item.IsNew && implied {
 		item.Mutations = append(item.Mutations, record.Mutation{Op: record.OpSet, Record: item.Record, Field: t.kind.Title, Value: record.Text(title)})
 	}
-	if item.Fresh {
-		t.leaveOut(&item, row.Cells)
+	if item.IsNew {
+		t.noteLeftOut(&item, row.Cells)
 	}
-	t.note(row)
+	t.noteIdentifiers(row)
 	t.warnOfUnusedText(row.Cells)
 	item.Warnings = t.warnings
 	t.queue = append(t.queue, item)
 	return nil
 }
 
-// takeBack forgets what a row brought along that is refused: who is named there alone is not made, and a better line further down may be of the same record.
-func (t *Table) takeBack(refused *Item) {
+// discardRow drops everything queued for a rejected row, so that records only it refers to are not created and a later row may describe
+// the same record.
+func (t *Table) discardRow(refused *Item) {
 	delete(t.seen, refused.Record)
 	for i := range t.queue {
-		delete(t.known, t.queue[i].Record)
+		delete(t.queued, t.queue[i].Record)
 		delete(t.completed, t.queue[i].Record)
 	}
 	t.queue = nil
 }
 
-// standing tells why a record that is here already is left as it is; "": it is brought up to date.
-func (t *Table) standing(here *record.State) string {
+// skipReason returns why an existing record must not be updated, or "" if it may be.
+func (t *Table) skipReason(existing *record.State) string {
 	switch {
-	case here.Archived:
+	case existing.Archived:
 		return "The record is here already, and is archived."
-	case t.kind.Has(trait.Movable) && sitemove.MovedTo(here) != "":
+	case t.kind.Has(trait.Movable) && sitemove.MovedTo(existing) != "":
 		return "The ticket is here already, and was moved to another site."
 	}
 	return ""
 }
 
-// fill adds the mutations that make the record, or bring the one that is here up to date.
-func (t *Table) fill(item *Item, cells []string, here *record.State) (problem string, err error) {
+// buildMutations adds the mutations that create the record or update the existing one.
+func (t *Table) buildMutations(item *Item, cells []string, existing *record.State) (problem string, err error) {
 	b := &rowBuilder{table: t, item: item, cells: cells}
-	if b.moments, problem = t.momentsOf(cells); problem != "" {
+	if b.rowTimes, problem = t.parseRowTimes(cells); problem != "" {
 		return problem, nil
 	}
-	if here != nil {
-		b.renewal = t.renewing(here, &b.moments)
+	if existing != nil {
+		b.update = t.newUpdate(existing, &b.rowTimes)
 	}
 	b.add(record.Mutation{Op: record.OpCreate, Kind: t.kind.Name})
-	for _, step := range []func() (string, error){b.fields, b.state, b.said} {
+	for _, step := range []func() (string, error){b.addFields, b.addState, b.addComments} {
 		if problem, err := step(); problem != "" || err != nil {
 			return problem, err
 		}
 	}
-	b.source()
-	if b.renewal != nil {
-		b.renewal.renew(item, cells, b.alignStatusAndUser)
+	b.addSource()
+	if b.update != nil {
+		b.update.apply(item, cells, b.alignStatusAndUser)
 	}
 	return "", nil
 }
@@ -376,8 +380,8 @@ func (t *Table) stateField() string {
 	return ""
 }
 
-// has reports whether the table's records have a field.
-func (t *Table) has(name string) bool {
+// hasField reports whether the current kind has the field.
+func (t *Table) hasField(name string) bool {
 	_, has := t.kind.Field(name)
 	return has
 }

@@ -15,10 +15,10 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// population is what a site has before the import.
-type population []*record.State
+// existingRecords are the records that a site has before the import.
+type existingRecords []*record.State
 
-func (p population) EachView(_ context.Context, yield func(*record.State) error) error {
+func (p existingRecords) EachView(_ context.Context, yield func(*record.State) error) error {
 	for _, state := range p {
 		if err := yield(state); err != nil {
 			return err
@@ -27,7 +27,7 @@ func (p population) EachView(_ context.Context, yield func(*record.State) error)
 	return nil
 }
 
-func (p population) View(id record.ID) (*record.State, error) {
+func (p existingRecords) View(id record.ID) (*record.State, error) {
 	for _, state := range p {
 		if state.ID == id {
 			return state, nil
@@ -36,7 +36,7 @@ func (p population) View(id record.ID) (*record.State, error) {
 	return nil, nil
 }
 
-func (p *population) add(kind, title string, more ...string) record.ID {
+func (p *existingRecords) add(kind, title string, more ...string) record.ID {
 	id := uuid.NewSHA1(uuid.NameSpaceOID, []byte(kind+title+strings.Join(more, "")))
 	fields := map[string]record.Field{"title": {Values: []record.Held{{Value: record.Text(title)}}}}
 	for i := 0; i+1 < len(more); i += 2 {
@@ -46,8 +46,8 @@ func (p *population) add(kind, title string, more ...string) record.ID {
 	return id
 }
 
-// bring runs a table of tickets or people into the population.
-func (p population) bring(t *testing.T, kindName, table string) (exchange.Summary, []record.Draft) {
+// importTable imports a table of tickets or people into a site with these records.
+func (p existingRecords) importTable(t *testing.T, kindName, table string) (exchange.Summary, []record.Draft) {
 	t.Helper()
 	kinds := slices.Concat(record.Catalogue{}, identity.Kinds(), ticket.Kinds(), catalog.Kinds())
 	here, err := exchange.NewDirectory(t.Context(), p)
@@ -63,7 +63,7 @@ func (p population) bring(t *testing.T, kindName, table string) (exchange.Summar
 		t.Fatal(err)
 	}
 	asked := func(string) []string { return []string{"title", "caller", "channel"} }
-	to := &collected{}
+	to := &recordingAppender{}
 	summary, err := exchange.Run(t.Context(), exchange.Lacking(source, kinds, asked), to, space, record.ID{}, func(int) {})
 	if err != nil {
 		t.Fatal(err)
@@ -81,12 +81,12 @@ func valueIn(draft record.Draft, field string) record.Value {
 }
 
 func TestNamesInATableStandForWhatIsHere(t *testing.T) {
-	var here population
+	var here existingRecords
 	ana := here.add(identity.Person, "Ana Petrović", identity.FieldLogin, "ana", identity.FieldEmail, "Ana@Example.org")
 	ben := here.add(identity.Person, "Ben Low")
 	desk := here.add(identity.Team, "Service desk")
 	mail := here.add(catalog.Service, "E-mail")
-	summary, drafts := here.bring(t, ticket.Incident, strings.Join([]string{
+	summary, drafts := here.importTable(t, ticket.Incident, strings.Join([]string{
 		"title,caller,assignee,team,service,watchers,channel,impact",
 		"One,ana@example.org,BEN  low,service desk,E-mail,ana;Ben Low,Phone,High",
 		"Two,ana,Nobody Known,,,,,",
@@ -120,10 +120,10 @@ func TestNamesInATableStandForWhatIsHere(t *testing.T) {
 }
 
 func TestANameOfSeveralIsReportedWithItsLine(t *testing.T) {
-	var here population
+	var here existingRecords
 	here.add(identity.Person, "Jan Novák", identity.FieldLogin, "jan1")
 	second := here.add(identity.Person, "Jan Novák", identity.FieldLogin, "jan2")
-	summary, drafts := here.bring(t, ticket.Incident, "title,caller\nOne,Jan Novák\nTwo,jan2\n")
+	summary, drafts := here.importTable(t, ticket.Incident, "title,caller\nOne,Jan Novák\nTwo,jan2\n")
 	if len(drafts) != 1 || !valueIn(drafts[0], "caller").Equal(record.Ref(second)) {
 		t.Errorf("%d records were made", len(drafts))
 	}
@@ -134,12 +134,12 @@ func TestANameOfSeveralIsReportedWithItsLine(t *testing.T) {
 }
 
 func TestPeopleWhoAreHereAreNotMadeAgain(t *testing.T) {
-	var here population
+	var here existingRecords
 	here.add(identity.Person, "Ana Petrović", identity.FieldLogin, "ana", identity.FieldEmail, "ana@example.org")
 	here.add(identity.Site, "Lyon office", identity.FieldCode, "LYO")
 	here.add(identity.Person, "Jan Novák", identity.FieldLogin, "jan1")
 	here.add(identity.Person, "Jan Novák", identity.FieldLogin, "jan2")
-	summary, drafts := here.bring(t, identity.Person, strings.Join([]string{
+	summary, drafts := here.importTable(t, identity.Person, strings.Join([]string{
 		"Name,Login,E-mail,Site",
 		"A. Petrović,,ANA@example.org,",  // by e-mail
 		"Ana Petrović,,,",                // by name

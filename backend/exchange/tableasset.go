@@ -14,8 +14,9 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// identifying gives the fields of a kind that tell a record from all others. People have several too, but are known by their names.
-func identifying(kind *record.Kind) []record.Definition {
+// identifyingFields returns the unique fields that identify records of a kind. People have unique fields too, but are identified by
+// name.
+func identifyingFields(kind *record.Kind) []record.Definition {
 	var fields []record.Definition
 	for _, field := range kind.Fields {
 		if field.Rule == record.RuleUnique && !isKnownByName(kind) && !ticket.Is(kind.Name) && !strings.HasPrefix(field.Name, record.OwnPrefix) {
@@ -25,8 +26,8 @@ func identifying(kind *record.Kind) []record.Definition {
 	return fields
 }
 
-// told gives what a row says in a field that tells records apart, or "".
-func (t *Table) told(field record.Definition, cells []string) string {
+// identifierIn returns the row's value for an identifying field, or "" if it is a placeholder.
+func (t *Table) identifierIn(field record.Definition, cells []string) string {
 	cell := t.cellOf(cells, field.Name)
 	if t.isPlaceholder(field, cell) {
 		return ""
@@ -34,83 +35,84 @@ func (t *Table) told(field record.Definition, cells []string) string {
 	return cell
 }
 
-// identifier gives what names the record of a row for ever: the first value that only one has. "" leaves it to the row's number, or all that it says.
-func (t *Table) identifier(cells []string) string {
+// identityKey returns the permanent key of a row's record, made of its first identifying value. If it is "", the row's number or its
+// whole content serves instead.
+func (t *Table) identityKey(cells []string) string {
 	if field, value := t.identifyingCell(cells); value != "" {
-		return field + "\x1f" + plainName(value)
+		return field + "\x1f" + normaliseName(value)
 	}
 	return ""
 }
 
-// identifyingCell gives the first value of a row that only one record may have, with its field.
+// identifyingCell returns the row's first identifying value and its field.
 func (t *Table) identifyingCell(cells []string) (field, value string) {
 	for _, field := range t.identifying {
-		if value := t.told(field, cells); value != "" {
+		if value := t.identifierIn(field, cells); value != "" {
 			return field.Name, value
 		}
 	}
 	return "", ""
 }
 
-// note keeps on which line each value stands that only one record may have.
-func (t *Table) note(row tabular.Row) {
+// noteIdentifiers remembers the line of each identifying value in the row.
+func (t *Table) noteIdentifiers(row tabular.Row) {
 	for _, field := range t.identifying {
-		if value := t.told(field, row.Cells); value != "" {
-			t.lines[alias{field.Name, plainName(value)}] = row.Line
+		if value := t.identifierIn(field, row.Cells); value != "" {
+			t.identifierLines[nameKey{field.Name, normaliseName(value)}] = row.Line
 		}
 	}
 }
 
-// twin gives the record that is here of a row whose kind has values that only one record may have: by the first of them that is known here, or by its name where
-// nothing speaks against it. A value that another record has already is told.
-func (t *Table) twin(row tabular.Row) (here *record.State, problem string, err error) {
-	if err := t.around.Here.Learn(t.kind); err != nil {
+// findByIdentifier returns the existing record for a row of a kind with identifying fields: by its number, by the first identifying
+// value that exists, or else by name. problem is set if a value belongs to another record or an earlier row.
+func (t *Table) findByIdentifier(row tabular.Row) (existing *record.State, problem string, err error) {
+	if err := t.options.Here.IndexKind(t.kind); err != nil {
 		return nil, "", err
 	}
-	if number := t.number(row.Cells); isOwnNumber(t.kind, number) {
-		if id, err := t.holds(record.FieldNumber, number); err != nil || id != (record.ID{}) {
-			here, err = t.views.View(id)
-			return here, "", err
+	if number := t.sourceNumber(row.Cells); isHoldfastNumber(t.kind, number) {
+		if id, err := t.ownerOf(record.FieldNumber, number); err != nil || id != (record.ID{}) {
+			existing, err = t.views.View(id)
+			return existing, "", err
 		}
 	}
 	for _, field := range t.identifying {
-		value := t.told(field, row.Cells)
+		value := t.identifierIn(field, row.Cells)
 		if value == "" {
 			continue
 		}
-		id, err := t.holds(field.Name, value)
+		id, err := t.ownerOf(field.Name, value)
 		if err != nil {
 			return nil, "", err
 		}
 		if id != (record.ID{}) {
-			here, err = t.views.View(id)
-			if err == nil && here != nil && t.isOther(here, row.Cells) && plainName(here.Shown(t.kind.Title).AsText()) != plainName(t.cellOf(row.Cells, t.kind.Title)) {
+			existing, err = t.views.View(id)
+			if err == nil && existing != nil && t.hasOtherIdentifier(existing, row.Cells) && normaliseName(existing.Shown(t.kind.Title).AsText()) != normaliseName(t.cellOf(row.Cells, t.kind.Title)) {
 				return nil, fmt.Sprintf("The column %s says %q, which is that of %s here. Correct the line, or that record.",
-					t.columnOf(field.Name), value, here.Shown(t.kind.Title).AsText()), nil
+					t.headingOf(field.Name), value, existing.Shown(t.kind.Title).AsText()), nil
 			}
-			return here, "", err
+			return existing, "", err
 		}
-		if line := t.lines[alias{field.Name, plainName(value)}]; line > 0 && t.identifier(row.Cells) != field.Name+"\x1f"+plainName(value) {
-			return nil, fmt.Sprintf("The column %s says %q, as line %d does. Only one can have it: correct one of the two.", t.columnOf(field.Name), value, line), nil
+		if line := t.identifierLines[nameKey{field.Name, normaliseName(value)}]; line > 0 && t.identityKey(row.Cells) != field.Name+"\x1f"+normaliseName(value) {
+			return nil, fmt.Sprintf("The column %s says %q, as line %d does. Only one can have it: correct one of the two.", t.headingOf(field.Name), value, line), nil
 		}
 	}
-	return t.namesake(row)
+	return t.findByName(row)
 }
 
-// namesake gives the one record that is called as a row, unless it is another one: a tag or a serial number of its own tells.
-func (t *Table) namesake(row tabular.Row) (here *record.State, problem string, err error) {
-	if known, err := t.identify(&Item{}, row.Cells); known != nil || err != nil {
+// findByName returns the one existing record with the row's name whose tag and serial number do not contradict the row.
+func (t *Table) findByName(row tabular.Row) (existing *record.State, problem string, err error) {
+	if known, err := t.assignID(&Item{}, row.Cells); known != nil || err != nil {
 		return nil, "", err
 	}
 	var found *record.State
 	several := 0
 	name := t.cellOf(row.Cells, t.kind.Title)
-	for _, known := range t.around.Here.Match(t.kind.Name, name) {
+	for _, known := range t.options.Here.Match(t.kind.Name, name) {
 		state, err := t.views.View(known.ID)
 		if err != nil {
 			return nil, "", err
 		}
-		if state != nil && !t.isOther(state, row.Cells) {
+		if state != nil && !t.hasOtherIdentifier(state, row.Cells) {
 			found = state
 			several++
 		}
@@ -118,26 +120,26 @@ func (t *Table) namesake(row tabular.Row) (here *record.State, problem string, e
 	switch {
 	case several <= 1:
 		return found, "", nil
-	case t.identifier(row.Cells) != "":
+	case t.identityKey(row.Cells) != "":
 		return nil, "", nil
 	}
-	return nil, t.ambiguous(t.columnOf(t.kind.Title), name, t.kind.Name, several), nil
+	return nil, t.ambiguityMessage(t.headingOf(t.kind.Title), name, t.kind.Name, several), nil
 }
 
-// isOther reports whether a record has another value than a row where each has its own.
-func (t *Table) isOther(state *record.State, cells []string) bool {
+// hasOtherIdentifier reports whether the record and the row have different values in an identifying field.
+func (t *Table) hasOtherIdentifier(state *record.State, cells []string) bool {
 	for _, field := range t.identifying {
-		own, theirs := t.told(field, cells), t.storedIdentifier(state, field)
-		if own != "" && theirs != "" && plainName(own) != plainName(theirs) {
+		own, theirs := t.identifierIn(field, cells), t.storedIdentifier(state, field)
+		if own != "" && theirs != "" && normaliseName(own) != normaliseName(theirs) {
 			return true
 		}
 	}
 	return false
 }
 
-// whoIn gives the person of a field that several columns name together, as one cell would: Snipe-IT writes login, first name, last name and address beside each
-// other.
-func (t *Table) whoIn(cells []string, target, cell string) string {
+// combinePersonColumns merges the columns that describe one person into the text of a single cell. Snipe-IT has separate columns for
+// login, first name, last name and address.
+func (t *Table) combinePersonColumns(cells []string, target, cell string) string {
 	parts := map[vocabulary.Part]string{}
 	for _, i := range t.order {
 		if part := vocabulary.PartOf(t.Tool, t.Headings[i]); t.targets[i] == target && parts[part] == "" {
@@ -148,31 +150,32 @@ func (t *Table) whoIn(cells []string, target, cell string) string {
 	if len(parts) == 1 && login == "" || vocabulary.IsNobody(cell) {
 		return cell
 	}
-	who := callingOf(cmp.Or(parts[vocabulary.Whole], strings.TrimSpace(parts[vocabulary.Given]+" "+parts[vocabulary.Surname]), login))
-	if address := callingOf(parts[vocabulary.Address]).address; who.address == "" {
+	who := parsePerson(cmp.Or(parts[vocabulary.Whole], strings.TrimSpace(parts[vocabulary.Given]+" "+parts[vocabulary.Surname]), login))
+	if address := parsePerson(parts[vocabulary.Address]).address; who.address == "" {
 		who.address = address
 	}
-	if login != "" && !strings.Contains(login, " ") { // "front desk" is no login
-		t.acquainted.logins[who] = login
+	if login != "" && !strings.Contains(login, " ") { // "front desk" is not a login
+		t.people.logins[who] = login
 	}
-	return who.written()
+	return who.cellText()
 }
 
-// giveLogin adds the login to somebody who is new.
-func (t *Table) giveLogin(id record.ID, login string) {
+// setLogin adds a login to a queued new person.
+func (t *Table) setLogin(id record.ID, login string) {
 	for i := range t.queue {
-		if item := &t.queue[i]; item.Record == id && item.Fresh && login != "" {
+		if item := &t.queue[i]; item.Record == id && item.IsNew && login != "" {
 			item.Mutations = append(item.Mutations, record.Mutation{Op: record.OpSet, Record: id, Field: identity.FieldLogin, Value: record.Text(login)})
 		}
 	}
 }
 
-// warrantyMonthsMax tells a span of months from a year.
+// warrantyMonthsMax distinguishes a number of months from a year.
 const warrantyMonthsMax = 600
 
-// warrantyIn gives the last day of a warranty that a cell tells as months from the purchase.
-func (t *Table) warrantyIn(cells []string, column int, cell string) string {
-	months, counted := wholeNumber(strings.TrimSuffix(strings.ToLower(cell), " months"))
+// warrantyEnd converts a warranty given in months from the purchase into its end date. It returns any other cell unchanged, and "-" if
+// no date can be computed.
+func (t *Table) warrantyEnd(cells []string, column int, cell string) string {
+	months, counted := parseInteger(strings.TrimSuffix(strings.ToLower(cell), " months"))
 	if !counted || months < 0 || months > warrantyMonthsMax {
 		return cell
 	}
@@ -180,7 +183,7 @@ func (t *Table) warrantyIn(cells []string, column int, cell string) string {
 		if target != asset.FieldPurchasedAt || months == 0 {
 			continue
 		}
-		if bought, ok := t.instantIn(i, strings.TrimSpace(cells[i])); ok {
+		if bought, ok := t.parseDate(i, strings.TrimSpace(cells[i])); ok {
 			return monthsAfter(bought, int(months)).Format(time.DateOnly)
 		}
 	}
@@ -190,7 +193,7 @@ func (t *Table) warrantyIn(cells []string, column int, cell string) string {
 	return "-"
 }
 
-// monthsAfter gives the same day some months later, or the last one of a month that has no such day.
+// monthsAfter returns the same day some months later, or the last day of a month that is too short.
 func monthsAfter(day time.Time, months int) time.Time {
 	first := time.Date(day.Year(), day.Month()+time.Month(months), 1, 0, 0, 0, 0, day.Location())
 	last := first.AddDate(0, 1, -1).Day()

@@ -7,26 +7,27 @@ import (
 	"holdfast/backend/itsm/asset"
 )
 
-// handsOut reports whether an asset in a status goes into use because its row names a user and no status. An inventory only reports
-// who signed in last, which hands nothing out.
-func (b *rowBuilder) handsOut(status string) bool {
+// impliesCheckout reports whether an asset in stock goes into use because its row names a user and no status. An inventory only reports
+// who signed in last, which is not a checkout.
+func (b *rowBuilder) impliesCheckout(status string) bool {
 	t := b.table
-	if t.kind.Name != asset.Asset || t.around.Agent || status != asset.InStock || b.status != "" {
+	if t.kind.Name != asset.Asset || t.options.Agent || status != asset.InStock || b.status != "" {
 		return false
 	}
-	if key, known := t.keyFor(asset.FieldStatus, asset.InUse); !known || key != asset.InUse {
+	if key, known := t.choiceKey(asset.FieldStatus, asset.InUse); !known || key != asset.InUse {
 		return false
 	}
 	return slices.ContainsFunc(b.item.Mutations, func(m record.Mutation) bool { return m.Field == asset.FieldUser && len(m.Value) > 0 })
 }
 
-// alignStatusAndUser completes the update of an asset as handing it out or taking it back does. The item holds only what changes.
+// alignStatusAndUser completes the update of an asset the way a checkout or a check-in would. The item holds only the mutations that
+// change something.
 func (b *rowBuilder) alignStatusAndUser() {
-	r, item := b.renewal, b.item
+	r, item := b.update, b.item
 	if r.kind.Name != asset.Asset {
 		return
 	}
-	from := r.here.Text(asset.FieldStatus)
+	from := r.existing.Text(asset.FieldStatus)
 	indexOf := func(field string) int {
 		return slices.IndexFunc(item.Mutations, func(m record.Mutation) bool { return m.Field == field })
 	}
@@ -34,22 +35,23 @@ func (b *rowBuilder) alignStatusAndUser() {
 	switch {
 	case step >= 0:
 		emptied := asset.Emptied(from, item.Mutations[step].Value.AsText())
-		if len(emptied) > 0 && len(r.here.Shown(asset.FieldUser)) > 0 && !r.mayReplace(asset.FieldUser) {
-			r.keep(item, asset.FieldStatus, item.Mutations[step].Value) // the user was entered manually and stays, so the status does too
+		if len(emptied) > 0 && len(r.existing.Shown(asset.FieldUser)) > 0 && !r.mayReplace(asset.FieldUser) {
+			r.keepLocalValue(item, asset.FieldStatus, item.Mutations[step].Value) // the user was entered manually and stays, so the status does too
 			item.Mutations = slices.Delete(item.Mutations, step, step+1)
 			return
 		}
 		for _, field := range emptied {
-			if indexOf(field) < 0 && len(r.here.Shown(field)) > 0 {
-				b.add(record.Mutation{Op: record.OpSet, Field: field, Seen: r.here.SeenIn(field), On: r.on})
+			if indexOf(field) < 0 && len(r.existing.Shown(field)) > 0 {
+				b.add(record.Mutation{Op: record.OpSet, Field: field, Seen: r.existing.SeenIn(field), On: r.on})
 			}
 		}
-	case b.handsOut(from):
+	case b.impliesCheckout(from):
 		b.add(record.Mutation{
 			Op: record.OpTransition, Field: asset.FieldStatus, From: from, Value: record.Text(asset.InUse),
-			Seen: r.here.SeenIn(asset.FieldStatus), On: r.on,
+			Seen: r.existing.SeenIn(asset.FieldStatus), On: r.on,
 		})
-	case user >= 0 && from == asset.InStock && b.status == from && r.said[asset.FieldUser] == checksum(item.Mutations[user].Value):
-		item.Mutations = slices.Delete(item.Mutations, user, user+1) // the same list still names the user from whom it took the asset back
+	case user >= 0 && from == asset.InStock && b.status == from && r.previous[asset.FieldUser] == checksum(item.Mutations[user].Value):
+		// the same list still names the user from whom it checked the asset in
+		item.Mutations = slices.Delete(item.Mutations, user, user+1)
 	}
 }

@@ -12,7 +12,7 @@ import (
 	"holdfast/backend/itsm/asset/supply"
 )
 
-// contextualFields gives the fields of the columns whose meaning depends on the other headings, given what the headings mean on their
+// contextualFields returns the fields of the columns whose meaning depends on the other headings, given what the headings mean on their
 // own. An empty field means that the column is not imported.
 func contextualFields(header []string, kind *record.Kind, fields map[string]string) map[string]string {
 	found := map[string]string{}
@@ -27,7 +27,7 @@ func contextualFields(header []string, kind *record.Kind, fields map[string]stri
 			found[heading] = ""
 		}
 	}
-	if takes(kind, trait.FieldDescription) && !slices.Contains(slices.Collect(maps.Values(fields)), trait.FieldDescription) {
+	if canImportField(kind, trait.FieldDescription) && !slices.Contains(slices.Collect(maps.Values(fields)), trait.FieldDescription) {
 		if at := slices.IndexFunc(header, func(heading string) bool { return fields[heading] == "" && vocabulary.IsBody(heading) }); at >= 0 {
 			found[header[at]] = trait.FieldDescription
 		}
@@ -59,8 +59,8 @@ func (t *Table) upgradeMapping() {
 	if !known || t.Mapping.Fields == nil {
 		return
 	}
-	guessed := t.around.Kept && kind.Name == identity.Person
-	if guessed && !slices.Equal(suggestKinds(t.Headings, fitsOf(t.Headings, t.kinds)), []string{identity.Person}) {
+	guessed := t.options.Kept && kind.Name == identity.Person
+	if guessed && !slices.Equal(suggestKinds(t.Headings, rankKinds(t.Headings, t.kinds)), []string{identity.Person}) {
 		t.Mapping = TableMapping{Answers: t.Mapping.Answers}
 		return
 	}
@@ -73,5 +73,5 @@ func (t *Table) upgradeMapping() {
 		}
 	}
 	t.Mapping.Fields = fields
-	t.Mapping.correct(t.around.Corrected)
+	t.Mapping.applyCorrections(t.options.Corrected)
 }

@@ -11,8 +11,8 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// datedBy gives the date of the kinds whose records come again and again under one name; "" for all others.
-func datedBy(kind string) string {
+// seriesDateField returns the date field of a kind whose records recur under one name, or "" for other kinds.
+func seriesDateField(kind string) string {
 	switch kind {
 	case reporting.KindMeasurement:
 		return reporting.FieldMeasuredAt
@@ -26,57 +26,60 @@ func datedBy(kind string) string {
 	return ""
 }
 
-// byDate are the records of one name by the Unix second of their date.
+// byDate holds the records of one name by the Unix second of their date.
 type byDate map[int64][]record.ID
 
-// sameDated gives the record that has the name and the date of a row, and that the row contradicts in nothing; nil: the row is a further one.
-func (t *Table) sameDated(cells []string) (*record.State, error) {
-	date, _ := t.kind.Field(datedBy(t.kind.Name))
-	at, readable := t.instantIn(slices.Index(t.targets, date.Name), t.cellOf(cells, date.Name))
+// findByNameAndDate returns the existing record with the row's name and date that the row does not contradict, or nil if the row is a
+// new one.
+func (t *Table) findByNameAndDate(cells []string) (*record.State, error) {
+	date, _ := t.kind.Field(seriesDateField(t.kind.Name))
+	at, readable := t.parseDate(slices.Index(t.targets, date.Name), t.cellOf(cells, date.Name))
 	if !readable {
-		return nil, nil // filling the row says so
+		return nil, nil // buildMutations reports the bad date
 	}
 	if date.Day {
 		at = t.storedDate(at)
 	}
-	namesakes, err := t.namesakesByDate(cells, date)
+	namesakes, err := t.recordsByDate(cells, date)
 	if err != nil {
 		return nil, err
 	}
-	for _, id := range namesakes[t.secondOf(date, at)] {
-		here, err := t.views.View(id)
-		if err != nil || here != nil && !t.contradicts(cells, here) {
-			return here, err
+	for _, id := range namesakes[t.dateKey(date, at)] {
+		existing, err := t.views.View(id)
+		if err != nil || existing != nil && !t.contradicts(cells, existing) {
+			return existing, err
 		}
 	}
 	return nil, nil
 }
 
-// namesakesByDate reads the records of a row's name once for the whole table: a series may have thousands.
-func (t *Table) namesakesByDate(cells []string, date record.Definition) (byDate, error) {
-	name := alias{t.kind.Name, plainName(t.cellOf(cells, t.kind.Title))}
+// recordsByDate returns the existing records with the row's name. It caches them, because a series may have thousands.
+func (t *Table) recordsByDate(cells []string, date record.Definition) (byDate, error) {
+	name := nameKey{t.kind.Name, normaliseName(t.cellOf(cells, t.kind.Title))}
 	if known, read := t.dated[name]; read {
 		return known, nil
 	}
 	dated := byDate{}
-	for _, one := range t.around.Here.named[name] {
-		here, err := t.views.View(one.ID)
+	for _, entry := range t.options.Here.byName[name] {
+		existing, err := t.views.View(entry.ID)
 		if err != nil {
 			return nil, err
 		}
-		if here == nil {
+		if existing == nil {
 			continue
 		}
-		at := here.Shown(date.Name).AsInstant().Time()
-		for _, second := range slices.Compact([]int64{t.secondOf(date, at), t.secondOf(date, at.Truncate(time.Minute))}) { // lists are written to the minute
-			dated[second] = append(dated[second], one.ID)
+		at := existing.Shown(date.Name).AsInstant().Time()
+		// exported lists have no seconds
+		for _, second := range slices.Compact([]int64{t.dateKey(date, at), t.dateKey(date, at.Truncate(time.Minute))}) {
+			dated[second] = append(dated[second], entry.ID)
 		}
 	}
 	t.dated[name] = dated
 	return dated, nil
 }
 
-func (t *Table) secondOf(date record.Definition, at time.Time) int64 {
+// dateKey returns the key of a time in byDate. Date-only fields use midnight UTC of the date.
+func (t *Table) dateKey(date record.Definition, at time.Time) int64 {
 	if date.Day {
 		at = sla.DateMeant(at, t.zone).Midnight(time.UTC)
 	}
@@ -92,20 +95,20 @@ func (t *Table) storedDate(cell time.Time) time.Time {
 	return sla.DateOf(cell).Stored(t.zone)
 }
 
-// contradicts reports whether a row is of something else than a record that is here. Only expenses of one day differ by their amount; of others it may have
-// been corrected.
-func (t *Table) contradicts(cells []string, here *record.State) bool {
+// contradicts reports whether a row describes something other than the existing record. A different amount counts only for expenses;
+// for other kinds it may be a correction.
+func (t *Table) contradicts(cells []string, existing *record.State) bool {
 	return slices.ContainsFunc(t.kind.Fields, func(field record.Definition) bool {
-		cell, held := t.cellOf(cells, field.Name), here.Shown(field.Name)
-		if cell == "" || len(held) == 0 {
+		cell, stored := t.cellOf(cells, field.Name), existing.Shown(field.Name)
+		if cell == "" || len(stored) == 0 {
 			return false
 		}
 		switch field.Type {
 		case record.TypeRef:
-			return !slices.ContainsFunc(t.around.Here.Match(field.Target, cell), func(one Known) bool { return one.ID == held.AsRef() })
+			return !slices.ContainsFunc(t.options.Here.Match(field.Target, cell), func(entry DirectoryEntry) bool { return entry.ID == stored.AsRef() })
 		case record.TypeMoney:
-			said, _, _ := t.measure(field, slices.Index(t.targets, field.Name), cell) // what cannot be read is nothing, and so not the same
-			return t.kind.Name == finance.KindExpense && !said.Equal(held)
+			amount, _, _ := t.parseScalar(field, slices.Index(t.targets, field.Name), cell) // an unreadable amount is nil, and so differs
+			return t.kind.Name == finance.KindExpense && !amount.Equal(stored)
 		}
 		return false
 	})

@@ -10,56 +10,57 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// kindOf gives the kind of record that a row becomes: some tools list incidents, requests, problems and changes together, and say in a column which is which. A
-// word that says none of these leaves it with the kind of the list. A record that is here stays what it is.
-func (t *Table) kindOf(cells []string, here *record.State) *record.Kind {
-	if here != nil {
-		if kind, known := t.kinds.Kind(here.Kind); known {
+// rowKind returns the kind of record that a row becomes. Some tools list incidents, requests, problems and changes together, with a
+// column for the type. An unknown type means the table's default kind, and an existing record keeps its kind.
+func (t *Table) rowKind(cells []string, existing *record.State) *record.Kind {
+	if existing != nil {
+		if kind, known := t.kinds.Kind(existing.Kind); known {
 			return kind
 		}
 	}
-	if kind := t.kindNumbered(cells); kind != t.most {
+	if kind := t.kindFromNumber(cells); kind != t.defaultKind {
 		return kind
 	}
-	name, _ := t.keyIn(t.most, vocabulary.TicketKind, t.cellOf(cells, vocabulary.TicketKind))
+	name, _ := t.choiceKeyForKind(t.defaultKind, vocabulary.TicketKind, t.cellOf(cells, vocabulary.TicketKind))
 	if kind, known := t.kinds.Kind(name); known {
 		return kind
 	}
-	return t.most
+	return t.defaultKind
 }
 
-// kindNumbered gives the kind that the number of a row tells in a list that Holdfast wrote: its tickets are incidents and requests.
-func (t *Table) kindNumbered(cells []string) *record.Kind {
-	number := t.number(cells)
-	if !ticket.Is(t.most.Name) || !strings.Contains(number, "-") || isOwnNumber(t.most, number) {
-		return t.most
+// kindFromNumber returns the ticket kind that the row's number indicates, or the default kind. Ticket lists exported by Holdfast mix
+// incidents and requests.
+func (t *Table) kindFromNumber(cells []string) *record.Kind {
+	number := t.sourceNumber(cells)
+	if !ticket.Is(t.defaultKind.Name) || !strings.Contains(number, "-") || isHoldfastNumber(t.defaultKind, number) {
+		return t.defaultKind
 	}
 	for i := range t.kinds {
-		if kind := &t.kinds[i]; ticket.Is(kind.Name) && isOwnNumber(kind, number) {
+		if kind := &t.kinds[i]; ticket.Is(kind.Name) && isHoldfastNumber(kind, number) {
 			return kind
 		}
 	}
-	return t.most
+	return t.defaultKind
 }
 
-// as has the table speak of a row that becomes a record of a kind.
-func (t *Table) as(kind *record.Kind) {
+// switchKind makes kind the current kind and selects its column targets.
+func (t *Table) switchKind(kind *record.Kind) {
 	if kind == t.kind {
 		return
 	}
-	targets, known := t.places[kind.Name]
+	targets, known := t.targetsByKind[kind.Name]
 	if !known {
-		for _, target := range t.places[t.most.Name] {
-			targets = append(targets, placeIn(kind, target))
+		for _, target := range t.targetsByKind[t.defaultKind.Name] {
+			targets = append(targets, equivalentField(kind, target))
 		}
-		t.places[kind.Name] = targets
+		t.targetsByKind[kind.Name] = targets
 	}
 	t.kind, t.targets = kind, targets
 }
 
-// counterparts are the fields that take what one says in kinds without it, the likeliest first.
-var counterparts = map[string][]string{
-	trait.FieldCaller:         {trait.FieldWatchers}, // who asked hears of it
+// fallbackFields lists the fields that take a value in kinds without the original field, in order of preference.
+var fallbackFields = map[string][]string{
+	trait.FieldCaller:         {trait.FieldWatchers}, // the requester stays informed
 	ticket.FieldCategory:      {trait.FieldTags},
 	ticket.FieldLocation:      {trait.FieldTags},
 	trait.FieldService:        {change.FieldServices},
@@ -67,36 +68,37 @@ var counterparts = map[string][]string{
 	trait.FieldResolutionText: {change.FieldResult},
 }
 
-// placeIn gives the field of a kind for what goes into target in another one; "": it has no place for it.
-func placeIn(kind *record.Kind, target string) string {
-	if target == "" || target == vocabulary.TicketKind || takes(kind, target) {
+// equivalentField returns the field of a kind that takes the values meant for target, or "" if there is none.
+func equivalentField(kind *record.Kind, target string) string {
+	if target == "" || target == vocabulary.TicketKind || canImportField(kind, target) {
 		return target
 	}
-	for _, other := range counterparts[target] {
-		if takes(kind, other) {
+	for _, other := range fallbackFields[target] {
+		if canImportField(kind, other) {
 			return other
 		}
 	}
 	return ""
 }
 
-// leaveOut notes what a row says in columns for which its kind has no place.
-func (t *Table) leaveOut(item *Item, cells []string) {
-	for i, target := range t.places[t.most.Name] {
-		field, has := t.most.Field(target)
-		if has && t.targets[i] == "" && !isNothing(cells[i]) {
-			item.leaveOut(strings.ToLower(field.Label))
+// noteLeftOut lists the row's values for which its kind has no field.
+func (t *Table) noteLeftOut(item *Item, cells []string) {
+	for i, target := range t.targetsByKind[t.defaultKind.Name] {
+		field, has := t.defaultKind.Field(target)
+		if has && t.targets[i] == "" && !isBlank(cells[i]) {
+			item.addLeftOut(strings.ToLower(field.Label))
 		}
 	}
 }
 
-// keyInKind gives what a key that people chose for most rows is in the life cycle of this row's kind; "": nothing there is like it.
-func (t *Table) keyInKind(field, key string) string {
-	if key == "" || field != t.stateField() || t.around.Choice(t.kind.Name, field, key) != "" {
+// equivalentState translates a state that the user chose for the default kind into the current kind's workflow, or returns "" if that
+// has no similar state. Keys of other fields are returned unchanged.
+func (t *Table) equivalentState(field, key string) string {
+	if key == "" || field != t.stateField() || t.options.Choice(t.kind.Name, field, key) != "" {
 		return key
 	}
 	for _, other := range vocabulary.Alike(key) {
-		if t.around.Choice(t.kind.Name, field, other) != "" {
+		if t.options.Choice(t.kind.Name, field, other) != "" {
 			return other
 		}
 	}

@@ -20,7 +20,7 @@ func TestATableOfIncidentsAndRequestsHasBoth(t *testing.T) {
 		"H-1,1,Printer,[System] Incident,In Progress", "H-2,2,Badge,[System] Service request,In Progress", "H-3,3,Mouse,Service Request,", "H-4,4,Screen,Question,Resolved",
 		"H-5,5,Toner runs dry,Problem,In Progress", "H-6,6,New toner,[System] Change,Pending", "H-7,7,Old toner,Änderung,Done",
 	}, "\n")
-	tables := newTables(t, nil)
+	tables := newTableFixture(t, nil)
 	items, _ := tables.read(t, table, exchange.TableMapping{})
 	want := []string{
 		"incident in_progress", "request in_fulfilment", "request new", "incident resolved", "problem analysis", "change assess", "change closed",
@@ -45,18 +45,18 @@ func TestATableOfIncidentsAndRequestsHasBoth(t *testing.T) {
 			t.Errorf("%s is called unknown, although people said what it is", word.Word)
 		}
 	}
-	here := population{{ID: items[1].Record, Kind: ticket.Incident}}
-	again, _ := newTables(t, here).read(t, table, exchange.TableMapping{})
+	here := existingRecords{{ID: items[1].Record, Kind: ticket.Incident}}
+	again, _ := newTableFixture(t, here).read(t, table, exchange.TableMapping{})
 	if again[1].Kind != ticket.Incident {
 		t.Errorf("a ticket that came in as an incident became a %s", again[1].Kind)
 	}
 }
 
-// A change has neither caller nor priority: what a list says of these finds another place, or is told.
+// A change has neither requester nor priority, so those values go into another field or are reported.
 func TestWhatARowSaysFindsItsPlaceInItsOwnKind(t *testing.T) {
 	const table = "Title,Type,Requester,Assigned to,Category,Site,Priority,Service\n" +
 		"Toner runs dry,Problem,Ana Lima,Ben Low,Hardware,Pune,High,Printing\nNew toner,Change,Ana Lima,Ben Low,Hardware,Pune,High,Printing\n"
-	items, layout := newTables(t, nil).read(t, table, exchange.TableMapping{})
+	items, layout := newTableFixture(t, nil).read(t, table, exchange.TableMapping{})
 	const want = `person Ana Lima
 person Ben Low
 service Printing
@@ -76,7 +76,7 @@ change New toner
   services: Printing
   status: "new"
 `
-	if got := told(items); got != want {
+	if got := formatItems(items); got != want {
 		t.Errorf("it became\n%s\nwant\n%s", got, want)
 	}
 	if left := items[len(items)-1].LeftOut; !slices.Equal(left, []string{"priority"}) {
@@ -88,7 +88,7 @@ change New toner
 }
 
 func TestAProblemOfFreshdeskIsWhatACustomerHas(t *testing.T) {
-	items, _ := newTables(t, nil).read(t, "Ticket ID,Subject,Type,Agent interactions\n1,No mail,Problem,2\n", exchange.TableMapping{})
+	items, _ := newTableFixture(t, nil).read(t, "Ticket ID,Subject,Type,Agent interactions\n1,No mail,Problem,2\n", exchange.TableMapping{})
 	if items[0].Kind != ticket.Incident {
 		t.Errorf("it became a %s", items[0].Kind)
 	}
@@ -96,13 +96,13 @@ func TestAProblemOfFreshdeskIsWhatACustomerHas(t *testing.T) {
 
 func TestWhoStandsOnARefusedLineAloneIsNotMade(t *testing.T) {
 	const table = "Number,Title,Status,Agent\n1,A,parked,Nobody Known\n1,A,done,Ben Low\n2,B,new,Ben Low\n"
-	items, _ := newTables(t, nil).read(t, table, exchange.TableMapping{})
+	items, _ := newTableFixture(t, nil).read(t, table, exchange.TableMapping{})
 	const want = `line 2: The column Status says "parked", which is no state here. Say which one it stands for.
 person Ben Low
 incident A
   assignee: Ben Low
 `
-	if got := told(items); !strings.HasPrefix(got, want) || strings.Contains(got, "Nobody") || strings.Count(got, "person") != 1 {
+	if got := formatItems(items); !strings.HasPrefix(got, want) || strings.Contains(got, "Nobody") || strings.Count(got, "person") != 1 {
 		t.Errorf("it became\n%s\nwant\n%s", got, want)
 	}
 }
@@ -114,7 +114,7 @@ func editOf(sequence uint64, at time.Time, mutations ...record.Mutation) *record
 	}
 }
 
-// Tools that say only when a ticket began tell by its last reply how long people were at it.
+// If a tool exports only the creation time, the last reply shows how long people worked on the ticket.
 func TestATicketEndsNoSoonerThanPeopleSpokeOfIt(t *testing.T) {
 	const row = `{"title": "Printer", "created_at": "2026-02-03T13:05:00Z", "status": "closed", "comments": [` +
 		`{"at": "2026-02-06T08:30:00Z", "body": "Replaced"}, {"at": "2026-02-04T08:30:00Z", "body": "Looking"}]%s}`
@@ -122,7 +122,7 @@ func TestATicketEndsNoSoonerThanPeopleSpokeOfIt(t *testing.T) {
 		"":                                      "2026-02-06 08:30",
 		`, "closed_at": "2026-02-05T10:00:00Z"`: "2026-02-05 10:00",
 	} {
-		items, _ := newTables(t, nil).read(t, fmt.Sprintf(row, more), exchange.TableMapping{})
+		items, _ := newTableFixture(t, nil).read(t, fmt.Sprintf(row, more), exchange.TableMapping{})
 		draft := items[0].Draft(space, record.ID{})
 		state := record.Fold(items[0].Record, nil, []*record.Edit{editOf(1, time.Date(2026, 12, 1, 8, 0, 0, 0, time.UTC), draft.Mutations...)})
 		if got := state.Shown(trait.FieldClosedAt).AsInstant().Time().UTC().Format("2006-01-02 15:04"); got != want {
@@ -138,7 +138,7 @@ func TestATicketWasChangedWhenItsToolSaysSo(t *testing.T) {
 		"Number,Title,Created,Status,Closed\n1,Printer,2026-02-03 13:05,Closed,2026-02-05 10:00\n":         "2026-02-05 10:00",
 		"Number,Title,Created,Updated\n1,Printer,2026-02-03 13:05,2026-03-01 08:00\n2,Other,2026-02-03,\n": "2026-03-01 08:00",
 	} {
-		items, _ := newTables(t, nil).read(t, table, exchange.TableMapping{})
+		items, _ := newTableFixture(t, nil).read(t, table, exchange.TableMapping{})
 		draft := items[0].Draft(space, record.ID{})
 		brought := time.Date(2026, 12, 1, 8, 0, 0, 0, time.UTC)
 		state := record.Fold(items[0].Record, nil, []*record.Edit{editOf(1, brought, draft.Mutations...)})

@@ -16,43 +16,43 @@ import (
 	"holdfast/backend/exchange/vocabulary"
 )
 
-// Layout is what was found out about a table, for people to look at and correct.
+// Layout is what was detected about a table, for the user to review and correct.
 type Layout struct {
-	Mapping   TableMapping // complete
-	Tool      string       // that wrote the table, where it is known by its headings
+	Mapping   TableMapping // including the suggested parts
+	Tool      string       // the tool that wrote the table, if its headings are recognised
 	Headings  []string
 	Samples   [][]string // some values of each column
 	Words     []FoundWord
 	Questions []Question
 }
 
-// Question is something that the file leaves open. One with an answer was answered, or has a usual one.
+// Question is an ambiguity in the file that the user can resolve. Answer is empty if it has neither been answered nor has a default.
 type Question struct {
 	About   string
 	Answer  string
 	Choices []QuestionChoice
 }
 
-// QuestionChoice is one answer, with what the file would say then.
+// QuestionChoice is a possible answer, with a sample of how the file would then be read.
 type QuestionChoice struct {
 	Key    string
 	Sample string
 }
 
-// FoundWord is a word of the table in a field that takes one of several.
+// FoundWord is a distinct value that the table has in a choice field.
 type FoundWord struct {
 	Field, Word string
-	Key         string // what it becomes; "": nothing
-	Known       bool   // false: it has no counterpart
+	Key         string // the choice that it maps to; "" leaves the field empty
+	Known       bool   // false if no choice matches
 	Count       int
 }
 
-// Open reports whether a question has no answer yet.
+// HasOpenQuestions reports whether a question has no answer yet.
 func (l *Layout) Open() bool {
 	return slices.ContainsFunc(l.Questions, func(q Question) bool { return q.Answer == "" })
 }
 
-// FieldOf gives what a column goes into; "": nothing. Capitals and signs in a heading make no difference.
+// FieldOf returns the field that a column is mapped to, or "". Letter case and punctuation in the heading are ignored.
 func (l *Layout) FieldOf(heading string) string {
 	if field, mapped := l.Mapping.Fields[heading]; mapped {
 		return field
@@ -71,34 +71,35 @@ const (
 	wordsMaxShown   = 500
 )
 
-// surveyor looks at all rows once, before the first becomes a record: a column tells more than a cell.
+// surveyor scans all rows before the first is imported, because a whole column reveals more than one cell.
 type surveyor struct {
 	table    *Table
 	evidence []dates.Evidence
-	words    map[FoundWord]int // place in Layout.Words
+	words    map[FoundWord]int // index in Layout.Words
 	zone     string
-	comma    string // a tag with a comma in it
+	comma    string // a sample tag cell that contains a comma
 }
 
-// lookThrough takes what is known of the rows, or looks at them.
-func (t *Table) lookThrough(known *Survey) error {
-	if known == nil || len(known.orders) != len(t.Headings) {
-		return t.survey()
+// ensureSurvey reuses an earlier survey if it fits, and otherwise scans the rows.
+func (t *Table) ensureSurvey(known *Survey) error {
+	if known == nil || len(known.dateOrders) != len(t.Headings) {
+		return t.scanRows()
 	}
 	t.Survey = *known
-	t.Samples, t.Words, t.Questions = known.shown.Samples, known.shown.Words, known.shown.Questions
+	t.Samples, t.Words, t.Questions = known.layout.Samples, known.layout.Words, known.layout.Questions
 	return nil
 }
 
-func (t *Table) survey() error {
-	t.acquainted = newAcquaintances()
+// scanRows reads all rows to collect samples, choice words, people and date formats, and adds the resulting questions.
+func (t *Table) scanRows() error {
+	t.people = newPeopleIndex()
 	t.Samples = make([][]string, len(t.Headings))
 	s := &surveyor{table: t, evidence: make([]dates.Evidence, len(t.Headings)), words: map[FoundWord]int{}}
 	for _, above := range t.rows.Above {
 		s.findZone(above)
 	}
 	for {
-		row, err := t.next()
+		row, err := t.nextRow()
 		if errors.Is(err, io.EOF) {
 			break
 		}
@@ -106,66 +107,66 @@ func (t *Table) survey() error {
 			return err
 		}
 		if row.Problem == "" {
-			s.look(row.Cells)
+			s.inspectRow(row.Cells)
 		}
-		if t.Rows++; t.around.Looked != nil {
-			t.around.Looked(t.Rows)
+		if t.Rows++; t.options.Looked != nil {
+			t.options.Looked(t.Rows)
 		}
 	}
 	slices.SortStableFunc(t.Words, func(a, b FoundWord) int { return slices.Index(t.targets, a.Field) - slices.Index(t.targets, b.Field) })
-	s.settleDates()
-	s.settleZone()
+	s.resolveDateOrders()
+	s.resolveZone()
 	if s.comma != "" {
-		t.ask(
+		t.addQuestion(
 			"commas",
 			cmp.Or(t.Mapping.Commas, "separate"),
-			QuestionChoice{"separate", strings.Join(tagsIn(s.comma, true), " | ")},
+			QuestionChoice{"separate", strings.Join(splitTags(s.comma, true), " | ")},
 			QuestionChoice{"belong", s.comma},
 		)
 	}
 	if t.kind.Name == identity.Person && slices.Contains(t.targets, identity.FieldActive) {
-		t.ask("inactive", cmp.Or(t.Mapping.Inactive, "stay"), QuestionChoice{"stay", ""}, QuestionChoice{"leave", ""})
+		t.addQuestion("inactive", cmp.Or(t.Mapping.Inactive, "stay"), QuestionChoice{"stay", ""}, QuestionChoice{"leave", ""})
 	}
 	if t.isUpdateList() {
-		t.ask("edited", cmp.Or(t.Mapping.Edited, "keep"), QuestionChoice{"keep", ""}, QuestionChoice{"replace", ""})
+		t.addQuestion("edited", cmp.Or(t.Mapping.Edited, "keep"), QuestionChoice{"keep", ""}, QuestionChoice{"replace", ""})
 	}
-	t.shown = Layout{Samples: t.Samples, Words: t.Words, Questions: t.Questions}
+	t.layout = Layout{Samples: t.Samples, Words: t.Words, Questions: t.Questions}
 	return nil
 }
 
-func (t *Table) ask(about, answer string, choices ...QuestionChoice) {
+func (t *Table) addQuestion(about, answer string, choices ...QuestionChoice) {
 	t.Questions = append(t.Questions, Question{About: about, Answer: answer, Choices: choices})
 }
 
-func (s *surveyor) look(cells []string) {
+func (s *surveyor) inspectRow(cells []string) {
 	t := s.table
-	if t.isNote(cells) {
+	if t.isAnnotationRow(cells) {
 		s.findZone(strings.Join(cells, " "))
 		return
 	}
-	t.as(t.kindOf(cells, nil))
+	t.switchKind(t.rowKind(cells, nil))
 	for i, cell := range cells {
 		cell = strings.TrimSpace(cell)
 		if cell == "" {
 			continue
 		}
-		t.sample(i, cell)
-		s.weigh(i, cell)
+		t.addSample(i, cell)
+		s.inspectCell(i, cell)
 	}
-	t.as(t.most)
-	s.meet(cells)
+	t.switchKind(t.defaultKind)
+	s.collectPeople(cells)
 }
 
-// sample keeps the first distinct values of a column.
-func (l *Layout) sample(column int, cell string) {
+// addSample keeps the first distinct values of a column.
+func (l *Layout) addSample(column int, cell string) {
 	if len(l.Samples[column]) < samplesOfColumn {
-		if sample := shortened(cell); sample != "" && !slices.Contains(l.Samples[column], sample) {
+		if sample := truncateSample(cell); sample != "" && !slices.Contains(l.Samples[column], sample) {
 			l.Samples[column] = append(l.Samples[column], sample)
 		}
 	}
 }
 
-func shortened(cell string) string {
+func truncateSample(cell string) string {
 	runes := []rune(strings.Join(strings.Fields(cell), " "))
 	if len(runes) > sampleRunesMax {
 		return string(runes[:sampleRunesMax]) + "…"
@@ -173,31 +174,32 @@ func shortened(cell string) string {
 	return string(runes)
 }
 
-func (s *surveyor) weigh(column int, cell string) {
+// inspectCell collects what a cell reveals about date formats, choice words and tag separators.
+func (s *surveyor) inspectCell(column int, cell string) {
 	t := s.table
 	target := t.targets[column]
 	field, _ := t.kind.Field(target)
 	switch {
-	case t.isMoment(target):
-		if !isNothing(cell) {
+	case t.isTimeField(target):
+		if !isBlank(cell) {
 			s.evidence[column].Take(cell)
 		}
-	case slices.Contains(lists, target):
-		if remark := remarkOf(cell); remark.when != "" {
+	case slices.Contains(commentFields, target):
+		if remark := parseComment(cell); remark.when != "" {
 			s.evidence[column].Take(remark.when)
 		}
 	case field.Type == record.TypeChoice, target == vocabulary.TicketKind:
-		s.count(target, cell)
+		s.countWord(target, cell)
 	case target == trait.FieldTags && s.comma == "" && strings.Contains(cell, ", ") && !strings.ContainsAny(cell, `;"`):
 		s.comma = cell
 	}
 }
 
-func (s *surveyor) count(field, cell string) {
+func (s *surveyor) countWord(field, cell string) {
 	t := s.table
-	key, known := t.keyIn(t.most, field, cell)
+	key, known := t.choiceKeyForKind(t.defaultKind, field, cell)
 	if !known { // a row of another kind may know it
-		key, known = t.keyFor(field, cell)
+		key, known = t.choiceKey(field, cell)
 	}
 	word := FoundWord{Field: field, Word: cell, Key: key, Known: known}
 	at, seen := s.words[word]
@@ -212,24 +214,24 @@ func (s *surveyor) count(field, cell string) {
 	t.Words[at].Count++
 }
 
-// meet takes note of who has which address and which account: Jira writes the names in one column and the accounts in the next.
-func (s *surveyor) meet(cells []string) {
+// collectPeople notes which names go with which addresses and accounts. Jira writes names in one column and accounts in the next.
+func (s *surveyor) collectPeople(cells []string) {
 	t := s.table
-	if t.has(trait.FieldCaller) {
-		t.acquainted.meet(t.callerOf(cells))
+	if t.hasField(trait.FieldCaller) {
+		t.people.add(t.requesterOf(cells))
 	}
 	for i, target := range t.targets {
 		if field, _ := t.kind.Field(target); field.Type == record.TypeRef && field.Target == identity.Person {
-			for _, name := range severalPeople(cells[i], func(string) bool { return false }) {
-				t.acquainted.spell(callingOf(name).name)
+			for _, name := range splitPeople(cells[i], func(string) bool { return false }) {
+				t.people.addSpelling(parsePerson(name).name)
 			}
 		}
 	}
 	for account, name := range t.accountsIn(cells) {
-		if known, seen := t.acquainted.accounts[account]; seen && known != name {
-			name = "" // it is not told who that is
+		if known, seen := t.people.accounts[account]; seen && known != name {
+			name = "" // the account is ambiguous
 		}
-		t.acquainted.accounts[account] = name
+		t.people.accounts[account] = name
 	}
 }
 
@@ -243,21 +245,22 @@ func (s *surveyor) findZone(text string) {
 	}
 }
 
-// settleDates tells day and month apart by the whole column, then by the other columns of the table, and asks where none of them tells.
-func (s *surveyor) settleDates() {
+// resolveDateOrders decides whether day or month comes first, from each column and then from the others. It asks the user if no column
+// shows the order.
+func (s *surveyor) resolveDateOrders() {
 	t := s.table
 	open := ""
-	t.orders = make([]dates.Order, len(s.evidence))
+	t.dateOrders = make([]dates.Order, len(s.evidence))
 	common := dates.Order(t.Mapping.Dates)
 	for i := range s.evidence {
-		t.orders[i] = s.evidence[i].Order()
+		t.dateOrders[i] = s.evidence[i].Order()
 		if common == dates.Unknown {
-			common = t.orders[i]
+			common = t.dateOrders[i]
 		}
 	}
 	for i := range s.evidence {
-		if t.orders[i] == dates.Unknown {
-			t.orders[i] = common
+		if t.dateOrders[i] == dates.Unknown {
+			t.dateOrders[i] = common
 			open = cmp.Or(open, s.evidence[i].Open)
 		}
 	}
@@ -269,13 +272,14 @@ func (s *surveyor) settleDates() {
 		at, _ := dates.Read(open, order, time.UTC)
 		choices = append(choices, QuestionChoice{string(order), open + " = " + at.Format("2 January 2006")})
 	}
-	t.ask("dates", t.Mapping.Dates, choices...)
+	t.addQuestion("dates", t.Mapping.Dates, choices...)
 }
 
-// settleZone takes the zone that was given, then the file's own, then the site's, and says so.
-func (s *surveyor) settleZone() {
+// resolveZone chooses the zone from the mapping, else the file, else the site. If any time lacks a zone, it shows the choice as an
+// answered question.
+func (s *surveyor) resolveZone() {
 	t := s.table
-	t.zone = t.around.Zone
+	t.zone = t.options.Zone
 	for _, name := range []string{s.zone, t.Mapping.Zone} {
 		if zone, err := time.LoadLocation(name); name != "" && err == nil {
 			t.zone = zone
@@ -283,19 +287,19 @@ func (s *surveyor) settleZone() {
 	}
 	for i := range s.evidence {
 		if s.evidence[i].Timed {
-			t.ask("zone", t.zone.String())
+			t.addQuestion("zone", t.zone.String())
 			return
 		}
 	}
 }
 
-func (t *Table) isMoment(target string) bool {
+func (t *Table) isTimeField(target string) bool {
 	field, _ := t.kind.Field(target)
-	return field.Type == record.TypeInstant || isOfLife(target)
+	return field.Type == record.TypeInstant || isLifecycleTime(target)
 }
 
-// isOfLife reports whether a column tells when something became of a record.
-func isOfLife(target string) bool {
+// isLifecycleTime reports whether a target is the time at which a record was created, changed, resolved or closed.
+func isLifecycleTime(target string) bool {
 	switch target {
 	case vocabulary.CreatedAt, vocabulary.ChangedAt, trait.FieldResolvedAt, trait.FieldClosedAt:
 		return true

@@ -11,50 +11,50 @@ import (
 	"holdfast/backend/exchange/vocabulary"
 )
 
-// linksElsewhere is what is left out of a record that is linked with one that nobody here knows.
-const linksElsewhere = "links to what is not here"
+// unresolvedLinksLabel is the entry in Item.LeftOut for links to unknown records.
+const unresolvedLinksLabel = "links to what is not here"
 
-// numbered is a record that a number stands for.
-type numbered struct {
+// linkTarget is the record that a number refers to.
+type linkTarget struct {
 	id   record.ID
 	kind string
 }
 
-// links says what the records that a cell numbers are to the one of the row. Who is not here is left out and told: it may come with another list, and the link
-// with this one again.
-func (b *rowBuilder) links(column int, cell string) error {
+// addLinks links the row's record to the records whose numbers a cell lists. Unknown records are left out and reported; importing the
+// table again after they exist adds the links.
+func (b *rowBuilder) addLinks(column int, cell string) error {
 	t := b.table
-	if isCount(cell) && vocabulary.MayCount(t.Headings[column]) {
+	if isDigits(cell) && vocabulary.MayCount(t.Headings[column]) {
 		return nil
 	}
 	for _, word := range strings.FieldsFunc(cell, func(r rune) bool { return r == ';' || r == ',' || r == '\n' }) {
-		as, number := linkIn(strings.TrimSpace(word))
-		if _, is := vocabulary.IsTrue(number); is && !isCount(number) {
-			continue // it says whether there are links, and not which
+		as, number := parseLink(strings.TrimSpace(word))
+		if _, is := vocabulary.IsTrue(number); is && !isDigits(number) {
+			continue // a yes or no, not a record number
 		}
-		other, err := t.numbered(number)
+		other, err := t.findByNumber(number)
 		if err != nil {
 			return err
 		}
 		if other.id == (record.ID{}) || !t.kinds.Has(other.kind, trait.Linked) {
-			if !isNothing(number) {
-				b.item.leaveOut(linksElsewhere)
+			if !isBlank(number) {
+				b.item.addLeftOut(unresolvedLinksLabel)
 			}
 			continue
 		}
-		said, err := b.link(other, cmp.Or(as, t.meaningOf(column, other)))
+		value, err := b.linkValue(other, cmp.Or(as, t.linkTypeFor(column, other)))
 		if err != nil {
 			return err
 		}
-		if said != nil {
-			b.add(record.Mutation{Op: record.OpAdd, Field: record.FieldLinks, Value: said})
+		if value != nil {
+			b.add(record.Mutation{Op: record.OpAdd, Field: record.FieldLinks, Value: value})
 		}
 	}
 	return nil
 }
 
-// link gives the member that says what another record is to that of the row; nil where it says so itself already.
-func (b *rowBuilder) link(other numbered, as string) (record.Value, error) {
+// linkValue returns the link to another record, or nil if that is the row's own record or already has the inverse link.
+func (b *rowBuilder) linkValue(other linkTarget, as string) (record.Value, error) {
 	if other.id == b.item.Record {
 		return nil, nil
 	}
@@ -69,8 +69,9 @@ func (b *rowBuilder) link(other numbered, as string) (record.Value, error) {
 	return record.Link{As: as, To: other.id}.Value(), nil
 }
 
-// linkIn takes a link apart as a list of Holdfast writes it: "is caused by PRB-LYO-00042". Other tools write the number alone.
-func linkIn(word string) (as, number string) {
+// parseLink splits a link as Holdfast exports it, "is caused by PRB-LYO-00042", into type and number. Other tools write only the
+// number.
+func parseLink(word string) (as, number string) {
 	for _, meaning := range link.Meanings() {
 		if len(word) > len(meaning.Label) && strings.EqualFold(word[:len(meaning.Label)+1], meaning.Label+" ") {
 			return meaning.Key, strings.TrimSpace(word[len(meaning.Label):])
@@ -79,8 +80,8 @@ func linkIn(word string) (as, number string) {
 	return "", word
 }
 
-// meaningOf gives what the heading of a column says that another record is to that of the row, or what records of their kinds usually are to each other.
-func (t *Table) meaningOf(column int, other numbered) string {
+// linkTypeFor returns the link type that the column's heading names, or else the default between the two kinds.
+func (t *Table) linkTypeFor(column int, other linkTarget) string {
 	as, _ := vocabulary.LinkOf(t.Headings[column])
 	if kind, known := t.kinds.Kind(other.kind); as == "" && known {
 		return link.Usual(t.kind, kind)
@@ -88,37 +89,38 @@ func (t *Table) meaningOf(column int, other numbered) string {
 	return cmp.Or(as, link.RelatesTo)
 }
 
-// numbered gives the record that has a number: one of this table, or one that is here. Where several have it, none is meant.
-func (t *Table) numbered(number string) (numbered, error) {
-	number = plainName(plainNumber(number))
-	if row, is := t.ownRow(number); is {
+// findByNumber returns the row of this table or the existing record with the number. It returns the zero value if none or several have
+// it.
+func (t *Table) findByNumber(number string) (linkTarget, error) {
+	number = normaliseName(normaliseNumber(number))
+	if row, is := t.rowByNumber(number); is {
 		return row, nil
 	}
-	if err := t.around.Here.learnNumbers(); err != nil {
-		return numbered{}, err
+	if err := t.options.Here.indexNumbers(); err != nil {
+		return linkTarget{}, err
 	}
-	found := t.around.Here.numbers[number]
+	found := t.options.Here.numbers[number]
 	if len(found) != 1 {
-		return numbered{}, nil
+		return linkTarget{}, nil
 	}
 	return found[0], nil
 }
 
-func (t *Table) ownRow(number string) (numbered, bool) {
-	id := t.own[number]
-	return numbered{id, t.ownKinds[id]}, id != (record.ID{})
+func (t *Table) rowByNumber(number string) (linkTarget, bool) {
+	id := t.rowIDs[number]
+	return linkTarget{id, t.rowKinds[id]}, id != (record.ID{})
 }
 
-// learnNumbers reads the numbers of all records once: their own, former ones, and those of other tools.
-func (d *Directory) learnNumbers() error {
+// indexNumbers reads the current, former and source system numbers of all records on first use.
+func (d *Directory) indexNumbers() error {
 	if d.numbers != nil {
 		return nil
 	}
-	d.numbers = map[string][]numbered{}
+	d.numbers = map[string][]linkTarget{}
 	return d.each(func(state *record.State) error {
-		for _, number := range numbersOf(state, record.FieldNumber) {
-			of := numbered{state.ID, state.Kind}
-			if name := plainName(number); name != "" && !slices.Contains(d.numbers[name], of) {
+		for _, number := range titleAndNumbers(state, record.FieldNumber) {
+			of := linkTarget{state.ID, state.Kind}
+			if name := normaliseName(number); name != "" && !slices.Contains(d.numbers[name], of) {
 				d.numbers[name] = append(d.numbers[name], of)
 			}
 		}

@@ -11,7 +11,7 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// linksIn gives what the records of a table are said to be to others.
+// linksIn returns the links of the imported records.
 func linksIn(items []exchange.Item) map[string][]record.Link {
 	all := map[string][]record.Link{}
 	for _, item := range items {
@@ -25,20 +25,20 @@ func linksIn(items []exchange.Item) map[string][]record.Link {
 }
 
 func TestNumbersInATableLinkRecords(t *testing.T) {
-	var here population
+	var here existingRecords
 	mail := here.add(ticket.Incident, "No mail", trait.FieldSourceNumber, "INC0000017")
 	vpn := here.add(ticket.Incident, "No VPN", record.FieldNumber, "INC-LYO-00003")
 	const table = "Number,Title,Incidents,Parent,Duplicate\n" +
 		"PRB1,Mail server,INC0000017; INC0000099,,\nPRB2,Line,is caused by INC-LYO-00003,PRB1,\nPRB3,Noise,2,,PRB2\nPRB4,Hum,No,,\n"
-	items, _ := newTables(t, here).read(t, table, exchange.TableMapping{Kind: "problem"})
+	items, _ := newTableFixture(t, here).read(t, table, exchange.TableMapping{Kind: "problem"})
 	if len(items) != 4 || len(items[3].LeftOut) > 0 {
-		t.Fatalf("it became\n%s", told(items))
+		t.Fatalf("it became\n%s", formatItems(items))
 	}
 	server := items[0].Record
 	for title, want := range map[string][]record.Link{
 		"Mail server": {{As: link.Causes, To: mail}},
 		"Line":        {{As: link.CausedBy, To: vpn}, {As: link.PartOf, To: server}},
-		"Noise":       nil, // it counts two
+		"Noise":       nil, // the cell is a count of two, not a record number
 	} {
 		if got := linksIn(items)[title]; !slices.Equal(got, want) {
 			t.Errorf("%s is linked with %v, want %v", title, got, want)
@@ -49,15 +49,15 @@ func TestNumbersInATableLinkRecords(t *testing.T) {
 	}
 }
 
-// A list of incidents says what is behind them in a column "Problem", which alone would be their title.
+// In a list of incidents, a column "Problem" names the underlying problem. Without another title column it would be the title.
 func TestTicketsOfOneListLinkEachOther(t *testing.T) {
 	const table = "Number,Problem,Short description,Type\nINC1,PRB1,No mail,Incident\nPRB1,,Mail server,Problem\n"
-	items, _ := newTables(t, nil).read(t, table, exchange.TableMapping{})
+	items, _ := newTableFixture(t, nil).read(t, table, exchange.TableMapping{})
 	want := []record.Link{{As: link.CausedBy, To: items[1].Record}}
 	if got := linksIn(items)["No mail"]; !slices.Equal(got, want) || items[1].Kind != "problem" {
 		t.Errorf("the incident is linked with %v, want %v", got, want)
 	}
-	if alone, _ := newTables(t, nil).read(t, "Nr,Problem\n1,No mail\n", exchange.TableMapping{}); alone[0].Title != "No mail" {
+	if alone, _ := newTableFixture(t, nil).read(t, "Nr,Problem\n1,No mail\n", exchange.TableMapping{}); alone[0].Title != "No mail" {
 		t.Errorf("alone the column gives %q", alone[0].Title)
 	}
 }

@@ -9,11 +9,11 @@ import (
 	"holdfast/backend/exchange/vocabulary"
 )
 
-// isNote reports whether a row is none of the table's records but says something about the table, as "Time zone: Europe/Berlin", a line of dashes or the
-// totals below it do.
-func (t *Table) isNote(cells []string) bool {
+// isAnnotationRow reports whether a row describes the table instead of a record, such as "Time zone: Europe/Berlin", a line of dashes
+// or a row of totals.
+func (t *Table) isAnnotationRow(cells []string) bool {
 	first := slices.IndexFunc(cells, func(cell string) bool { return strings.TrimSpace(cell) != "" })
-	if first < 0 || !strings.ContainsFunc(strings.Join(cells, ""), isWritten) {
+	if first < 0 || !strings.ContainsFunc(strings.Join(cells, ""), isContentRune) {
 		return true
 	}
 	if len(cells) < 3 {
@@ -30,6 +30,7 @@ func (t *Table) isNote(cells []string) bool {
 	return len(others) == 0 && first <= begin && t.cellOf(cells, t.kind.Title) == ""
 }
 
-func isWritten(r rune) bool {
+// isContentRune reports whether r is a letter, a digit or a symbol outside Latin-1, such as an emoji.
+func isContentRune(r rune) bool {
 	return unicode.IsLetter(r) || unicode.IsDigit(r) || unicode.IsSymbol(r) && r > unicode.MaxLatin1
 }

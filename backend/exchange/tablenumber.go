@@ -8,23 +8,24 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// number gives what a row is called in the tool that it comes from. GLPI writes 3421 as "3 421", and spreadsheets as "3421.0" or "3.421E+03".
-func (t *Table) number(cells []string) string {
-	if t.keys < 0 {
+// sourceNumber returns the row's number in the source tool, or "". GLPI writes 3421 as "3 421", and spreadsheets as "3421.0" or
+// "3.421E+03".
+func (t *Table) sourceNumber(cells []string) string {
+	if t.keyColumn < 0 {
 		return ""
 	}
-	if field, is := t.kind.Field(t.targets[t.keys]); is && t.isPlaceholder(field, cells[t.keys]) {
+	if field, is := t.kind.Field(t.targets[t.keyColumn]); is && t.isPlaceholder(field, cells[t.keyColumn]) {
 		return ""
 	}
-	return plainNumber(cells[t.keys])
+	return normaliseNumber(cells[t.keyColumn])
 }
 
-func plainNumber(cell string) string {
+func normaliseNumber(cell string) string {
 	number := strings.TrimSpace(norm.NFKC.String(cell))
-	if joined := strings.Join(strings.Fields(number), ""); isCount(joined) {
+	if joined := strings.Join(strings.Fields(number), ""); isDigits(joined) {
 		return joined
 	}
-	if m := computed.FindStringSubmatch(number); m != nil {
+	if m := spreadsheetNumber.FindStringSubmatch(number); m != nil {
 		places, _ := strconv.Atoi(m[3])
 		if decimals := m[2]; places <= len(decimals) && strings.Trim(decimals[places:], "0") == "" {
 			return m[1] + decimals[:places]
@@ -33,12 +34,12 @@ func plainNumber(cell string) string {
 	return number
 }
 
-// computed finds a number as spreadsheets write one that they reckon with: 12.0, 12,0 or 1.2E+01.
-var computed = regexp.MustCompile(`^(\d+)(?:[.,](\d+))?(?:E\+(\d{1,3}))?$`)
+// spreadsheetNumber matches a number as spreadsheets format it: 12.0, 12,0 or 1.2E+01.
+var spreadsheetNumber = regexp.MustCompile(`^(\d+)(?:[.,](\d+))?(?:E\+(\d{1,3}))?$`)
 
-// isRounded reports whether a spreadsheet may have left out digits of a number: 1.23457E+11 stands for a million others as well.
+// isRounded reports whether a spreadsheet may have dropped digits of a number: 1.23457E+11 stands for a million different numbers.
 func isRounded(number string) bool {
-	m := computed.FindStringSubmatch(number)
+	m := spreadsheetNumber.FindStringSubmatch(number)
 	places := 0
 	if m != nil {
 		places, _ = strconv.Atoi(m[3])
@@ -46,7 +47,7 @@ func isRounded(number string) bool {
 	return m != nil && len(m[2]) < places
 }
 
-// isCount reports whether a number is a plain one, as every list has it.
-func isCount(number string) bool {
+// isDigits reports whether a number consists of digits only.
+func isDigits(number string) bool {
 	return number != "" && strings.Trim(number, "0123456789") == ""
 }

@@ -14,23 +14,25 @@ func (t *Table) isPlaceholder(field record.Definition, value string) bool {
 		vocabulary.IsPlaceholder(field.Name, value)
 }
 
-// storedIdentifier gives the tag or serial number of an existing record. Earlier releases stored placeholders, which identify nothing.
+// storedIdentifier returns the tag or serial number of an existing record. Earlier releases stored placeholders, which identify
+// nothing.
 func (t *Table) storedIdentifier(state *record.State, field record.Definition) string {
-	if value := wordOf(state.Shown(field.Name)); !t.isPlaceholder(field, value) {
+	if value := valueText(state.Shown(field.Name)); !t.isPlaceholder(field, value) {
 		return value
 	}
 	return ""
 }
 
-// clearedPlaceholders empties the fields in which an earlier import stored a placeholder, unless the row has a real value for them.
-func (r *renewal) clearedPlaceholders(cells []string) []record.Mutation {
+// clearPlaceholders returns mutations that empty the fields in which an earlier import stored a placeholder, unless the row has a real
+// value for them.
+func (r *recordUpdate) clearPlaceholders(cells []string) []record.Mutation {
 	var cleared []record.Mutation
 	for _, name := range []string{asset.FieldTag, asset.FieldSerial, asset.FieldModel, asset.FieldManufacturer} {
 		field, _ := r.kind.Field(name)
-		stored, cell := r.here.Shown(name).AsText(), r.cellOf(cells, name)
-		emptiedAnyway := field.Rule == record.RuleRegister && !r.Mapping.Partial && slices.Contains(r.targets, name) && isNothing(cell)
-		if stored != "" && r.isPlaceholder(field, stored) && r.isPlaceholder(field, cell) && r.isBrought(name) && !emptiedAnyway {
-			cleared = append(cleared, record.Mutation{Op: record.OpSet, Record: r.here.ID, Field: name})
+		stored, cell := r.existing.Shown(name).AsText(), r.cellOf(cells, name)
+		emptiedAnyway := field.Rule == record.RuleRegister && !r.Mapping.Partial && slices.Contains(r.targets, name) && isBlank(cell)
+		if stored != "" && r.isPlaceholder(field, stored) && r.isPlaceholder(field, cell) && r.isImportedValue(name) && !emptiedAnyway {
+			cleared = append(cleared, record.Mutation{Op: record.OpSet, Record: r.existing.ID, Field: name})
 		}
 	}
 	return cleared
@@ -40,15 +42,15 @@ func (r *renewal) clearedPlaceholders(cells []string) []record.Mutation {
 // complete, and nobody can correct an inventory as they can a table, so the device is imported without the tag.
 func (t *Table) dropSharedTag(cells []string) error {
 	column := slices.Index(t.targets, asset.FieldTag)
-	if !t.around.Agent || column < 0 || cells[column] == "" {
+	if !t.options.Agent || column < 0 || cells[column] == "" {
 		return nil
 	}
-	id, err := t.holds(asset.FieldTag, cells[column])
+	id, err := t.ownerOf(asset.FieldTag, cells[column])
 	if err != nil || id == (record.ID{}) {
 		return err
 	}
 	owner, err := t.views.View(id)
-	if err == nil && owner != nil && t.isOther(owner, cells) && !IsSameName(owner.Shown(t.kind.Title).AsText(), t.writtenTitle(cells)) {
+	if err == nil && owner != nil && t.hasOtherIdentifier(owner, cells) && !IsSameName(owner.Shown(t.kind.Title).AsText(), t.explicitTitle(cells)) {
 		t.warn(WarnSharedTag, column, cells[column])
 		cells[column] = ""
 	}

@@ -23,13 +23,13 @@ import (
 
 var rewrite = flag.Bool("rewrite", false, "write what tables become beside them, to be read before it is kept")
 
-// tables is what a table is read with: the kinds, the starter configuration, and nobody here yet.
-type tables struct {
+// tableFixture holds what reading a table needs: the kinds, the starter configuration and the existing records.
+type tableFixture struct {
 	kinds  record.Catalogue
 	around exchange.Surroundings
 }
 
-func newTables(t testing.TB, here population) *tables {
+func newTableFixture(t testing.TB, here existingRecords) *tableFixture {
 	t.Helper()
 	tree, err := config.Starter()
 	if err != nil {
@@ -66,7 +66,7 @@ func newTables(t testing.TB, here population) *tables {
 		}
 		return ""
 	}
-	return &tables{
+	return &tableFixture{
 		kinds: made.Kinds(),
 		around: exchange.Surroundings{
 			Space:   space,
@@ -80,8 +80,8 @@ func newTables(t testing.TB, here population) *tables {
 	}
 }
 
-// read gives every item of a table, and its layout.
-func (s *tables) read(t testing.TB, table string, mapping exchange.TableMapping) ([]exchange.Item, *exchange.Layout) {
+// read returns every item of a table, and its layout.
+func (s *tableFixture) read(t testing.TB, table string, mapping exchange.TableMapping) ([]exchange.Item, *exchange.Layout) {
 	t.Helper()
 	source, err := exchange.ReadTable(strings.NewReader(table), mapping, s.kinds, s.around)
 	if err != nil {
@@ -103,8 +103,8 @@ func (s *tables) read(t testing.TB, table string, mapping exchange.TableMapping)
 	}
 }
 
-// told writes each item as people would read it: a line for the record, and one for each thing that is done to it.
-func told(items []exchange.Item) string {
+// formatItems renders the items as text: one line for each record, and one for each of its mutations.
+func formatItems(items []exchange.Item) string {
 	names := map[record.ID]string{}
 	for _, item := range items {
 		names[item.Record] = item.Title
@@ -120,7 +120,7 @@ func told(items []exchange.Item) string {
 			if m.Op == record.OpCreate || m.Field == trait.FieldTitle || m.Field == trait.FieldSource || m.Field == identity.FieldSite {
 				continue
 			}
-			fmt.Fprintf(&out, "  %s: %s", m.Field, shown(m.Field, m.Value, names))
+			fmt.Fprintf(&out, "  %s: %s", m.Field, formatValue(m.Field, m.Value, names))
 			if by := names[m.By]; by != "" {
 				fmt.Fprintf(&out, " by %s", by)
 			}
@@ -133,7 +133,7 @@ func told(items []exchange.Item) string {
 	return out.String()
 }
 
-func shown(field string, value record.Value, names map[record.ID]string) string {
+func formatValue(field string, value record.Value, names map[record.ID]string) string {
 	switch {
 	case names[value.AsRef()] != "":
 		return names[value.AsRef()]
@@ -156,12 +156,12 @@ func TestTablesOfOtherToolsNeedNoMapping(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			items, layout := newTables(t, nil).read(t, string(raw), exchange.TableMapping{})
+			items, layout := newTableFixture(t, nil).read(t, string(raw), exchange.TableMapping{})
 			if layout.Open() {
 				t.Fatalf("it asks %+v", layout.Questions)
 			}
 			wanted := strings.TrimSuffix(file, ".csv") + ".txt"
-			got := told(items)
+			got := formatItems(items)
 			if *rewrite {
 				if err := os.WriteFile(wanted, []byte(got), 0o600); err != nil {
 					t.Fatal(err)

@@ -17,61 +17,61 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// rowBuilder makes the mutations of one row.
+// rowBuilder builds the mutations of one row.
 type rowBuilder struct {
-	table   *Table
-	item    *Item
-	cells   []string
-	renewal *renewal // of a record that is here already; nil: it is new
-	moments
-	filled map[string]bool // fields that have a value: of several columns the first counts
-	status string          // that the row names
+	table  *Table
+	item   *Item
+	cells  []string
+	update *recordUpdate // nil for a new record
+	rowTimes
+	filled map[string]bool // fields that already have a value; of several columns the first wins
+	status string          // the state that the row names
 }
 
-// add notes a mutation as done when the record was made.
+// add appends a mutation, dated to the record's creation unless it has its own time.
 func (b *rowBuilder) add(m record.Mutation) {
 	if m.On == 0 {
-		m.On = on(b.created)
+		m.On = stampOrZero(b.created)
 	}
 	m.Record = b.item.Record
 	b.item.Mutations = append(b.item.Mutations, m)
 }
 
-// fields adds a mutation for each mapped cell with a value.
-func (b *rowBuilder) fields() (problem string, err error) {
+// addFields adds a mutation for each mapped cell with a value.
+func (b *rowBuilder) addFields() (problem string, err error) {
 	b.filled = map[string]bool{}
 	for _, i := range b.table.order {
 		target := b.table.targets[i]
 		cell := strings.TrimSpace(b.cells[i])
 		field, ok := b.table.kind.Field(target)
-		if !ok || cell == "" || field.Rule == record.RuleState || field.Rule == record.RuleList || isOfLife(target) ||
+		if !ok || cell == "" || field.Rule == record.RuleState || field.Rule == record.RuleList || isLifecycleTime(target) ||
 			b.omits(field, i, cell) {
 			continue
 		}
 		if field.Type == record.TypeLink {
-			if err := b.links(i, cell); err != nil {
+			if err := b.addLinks(i, cell); err != nil {
 				return "", err
 			}
 			continue
 		}
 		switch {
 		case target == b.table.kind.Title:
-			cell = b.table.writtenTitle(b.cells)
+			cell = b.table.explicitTitle(b.cells)
 		case target == trait.FieldCaller:
-			cell = b.table.callerOf(b.cells).written()
+			cell = b.table.requesterOf(b.cells).cellText()
 		case field.Type == record.TypeRef && field.Target == identity.Person && field.Rule == record.RuleRegister:
-			cell = b.table.whoIn(b.cells, target, cell)
+			cell = b.table.combinePersonColumns(b.cells, target, cell)
 		case target == asset.FieldWarrantyUntil:
-			cell = b.table.warrantyIn(b.cells, i, cell)
+			cell = b.table.warrantyEnd(b.cells, i, cell)
 		}
-		problem, err := b.field(field, i, cell)
+		problem, err := b.addField(field, i, cell)
 		if problem != "" || err != nil {
 			return problem, err
 		}
 		b.filled[target] = field.Rule != record.RuleSet
 	}
-	if _, below, is := strings.Cut(b.table.cellOf(b.cells, ticket.FieldCategory), categoryStep); is && !b.filled[ticket.FieldSubcategory] &&
-		b.table.has(ticket.FieldSubcategory) {
+	if _, below, is := strings.Cut(b.table.cellOf(b.cells, ticket.FieldCategory), categorySeparator); is && !b.filled[ticket.FieldSubcategory] &&
+		b.table.hasField(ticket.FieldSubcategory) {
 		b.add(record.Mutation{Op: record.OpSet, Field: ticket.FieldSubcategory, Value: record.Text(below)})
 	}
 	return "", nil
@@ -83,7 +83,7 @@ func (b *rowBuilder) omits(field record.Definition, column int, cell string) boo
 	t := b.table
 	switch {
 	case t.isPlaceholder(field, cell):
-		if field.Rule == record.RuleUnique && !isNothing(cell) {
+		if field.Rule == record.RuleUnique && !isBlank(cell) {
 			t.warn(WarnPlaceholder, column, cell)
 		}
 		return true
@@ -93,20 +93,21 @@ func (b *rowBuilder) omits(field record.Definition, column int, cell string) boo
 	return b.filled[field.Name]
 }
 
-func (b *rowBuilder) field(field record.Definition, column int, cell string) (problem string, err error) {
+// addField adds the mutations for one cell. Additional assignees become watchers.
+func (b *rowBuilder) addField(field record.Definition, column int, cell string) (problem string, err error) {
 	op := record.OpAdd
 	if field.Rule != record.RuleSet {
-		op = opOf[field.Rule]
+		op = opForRule[field.Rule]
 	}
 	words := []string{cell}
 	switch {
 	case field.Type == record.TypeRef && field.Target == identity.Person:
-		words = severalPeople(cell, func(name string) bool { return len(b.table.around.Here.Match(identity.Person, name)) > 0 })
+		words = splitPeople(cell, func(name string) bool { return len(b.table.options.Here.Match(identity.Person, name)) > 0 })
 	case field.Rule == record.RuleSet:
-		words = tagsIn(cell, b.table.Mapping.Commas != "belong")
+		words = splitTags(cell, b.table.Mapping.Commas != "belong")
 	}
 	for n, word := range words {
-		value, problem, err := b.value(field, column, strings.TrimSpace(word))
+		value, problem, err := b.parseValue(field, column, strings.TrimSpace(word))
 		if problem != "" || err != nil {
 			return problem, err
 		}
@@ -122,7 +123,7 @@ func (b *rowBuilder) field(field record.Definition, column int, cell string) (pr
 		into, as := field.Name, op
 		if n > 0 && field.Rule != record.RuleSet {
 			if into, as = trait.FieldWatchers, record.OpAdd; field.Name != trait.FieldAssignee {
-				break // a ticket has one caller
+				break // a ticket has one requester
 			}
 		}
 		b.add(record.Mutation{Op: as, Field: into, Value: value})
@@ -130,59 +131,59 @@ func (b *rowBuilder) field(field record.Definition, column int, cell string) (pr
 	return "", nil
 }
 
-// value gives what a word means in a field; nothing for a word that says nothing.
-func (b *rowBuilder) value(field record.Definition, column int, word string) (value record.Value, problem string, err error) {
+// parseValue converts a word into a value of the field's type. It returns nil for a word that means no value.
+func (b *rowBuilder) parseValue(field record.Definition, column int, word string) (value record.Value, problem string, err error) {
 	t := b.table
 	switch field.Type {
 	case record.TypeRef:
-		if field.Target == "" { // a record of any kind: its number names it
-			other, err := t.numbered(word)
+		if field.Target == "" { // a record of any kind, identified by its number
+			other, err := t.findByNumber(word)
 			if other.id == (record.ID{}) {
-				b.item.leaveOut(linksElsewhere)
+				b.item.addLeftOut(unresolvedLinksLabel)
 				return nil, "", err
 			}
 			return record.Ref(other.id), "", err
 		}
-		id, problem, err := t.reference(b.item, field, word)
+		id, problem, err := t.resolve(b.item, field, word)
 		if id == (record.ID{}) {
 			return nil, problem, err
 		}
 		return record.Ref(id), problem, err
 	case record.TypeChoice:
-		key, known := t.keyFor(field.Name, word)
+		key, known := t.choiceKey(field.Name, word)
 		if !known && !Keeps(field.Name) {
 			t.warn(WarnUnreadable, column, word)
 		}
 		if known || !Keeps(field.Name) {
-			return textOrNone(key), "", nil
+			return textOrNil(key), "", nil
 		}
-		return t.ownCategory(b.item, word)
+		return t.resolveCustomCategory(b.item, word)
 	case record.TypeInstant, record.TypeInteger, record.TypeMoney, record.TypeFlag:
-		return t.measure(field, column, word)
+		return t.parseScalar(field, column, word)
 	case record.TypeMarkdown:
-		return record.Text(t.readable(word)), "", nil
+		return record.Text(t.toMarkdown(word)), "", nil
 	}
 	if field.Target == supplier.Supplier { // the field holds a name, and contracts need a record to choose
-		if _, _, err := t.reference(b.item, field, inOneLine(word)); err != nil {
+		if _, _, err := t.resolve(b.item, field, joinLines(word)); err != nil {
 			return nil, "", err
 		}
 	}
 	if field.Name != identity.FieldSite {
-		return record.Text(inOneLine(word)), "", nil
+		return record.Text(joinLines(word)), "", nil
 	}
-	switch found := t.around.Here.Match(identity.Site, word); len(found) {
+	switch found := t.options.Here.Match(identity.Site, word); len(found) {
 	case 0:
 		return record.Text(word), "", nil
 	case 1:
 		return record.Text(found[0].Code), "", nil
 	default:
-		return nil, t.ambiguous(t.columnOf(field.Name), word, identity.Site, len(found)), nil
+		return nil, t.ambiguityMessage(t.headingOf(field.Name), word, identity.Site, len(found)), nil
 	}
 }
 
-// inOneLine gives a text without its line breaks. What stands on several lines of a cell are several things, such as the processors of a server: those that are
-// alike are counted.
-func inOneLine(text string) string {
+// joinLines joins the lines of a cell with commas. Each line is a separate thing, such as one processor of a server, so equal lines are
+// counted: "2 × Xeon".
+func joinLines(text string) string {
 	var lines []string
 	count := map[string]int{}
 	for line := range strings.Lines(text) {
@@ -201,15 +202,15 @@ func inOneLine(text string) string {
 	return strings.Join(lines, ", ")
 }
 
-func textOrNone(text string) record.Value {
+func textOrNil(text string) record.Value {
 	if text == "" {
 		return nil
 	}
 	return record.Text(text)
 }
 
-// readable gives a text as Markdown.
-func (t *Table) readable(text string) string {
+// toMarkdown converts HTML or Jira markup to Markdown, and returns other text unchanged.
+func (t *Table) toMarkdown(text string) string {
 	switch {
 	case markup.IsHTML(text):
 		return markup.FromHTML(text)
@@ -219,157 +220,157 @@ func (t *Table) readable(text string) string {
 	return text
 }
 
-// state brings the ticket into its state, through the phases that its row tells of, so that clocks stand where they stood.
-func (b *rowBuilder) state() (problem string, err error) {
+// addState moves the record into its state through the phases that the row implies, so that SLA times match the source.
+func (b *rowBuilder) addState() (problem string, err error) {
 	t := b.table
 	name := t.stateField()
 	if name == "" {
 		return "", nil
 	}
 	key := t.Mapping.State
-	if t.kind.Name != t.Mapping.Kind && t.around.Initial != nil {
-		key = t.around.Initial(t.kind.Name)
+	if t.kind.Name != t.Mapping.Kind && t.options.Initial != nil {
+		key = t.options.Initial(t.kind.Name)
 	}
 	if word := t.cellOf(b.cells, name); word != "" {
 		known := false
-		if key, known = t.keyFor(name, word); !known || key == "" {
-			return fmt.Sprintf("The column %s says %q, which is no state here. Say which one it stands for.", t.columnOf(name), word), nil
+		if key, known = t.choiceKey(name, word); !known || key == "" {
+			return fmt.Sprintf("The column %s says %q, which is no state here. Say which one it stands for.", t.headingOf(name), word), nil
 		}
 		b.status = key
-	} else if b.renewal != nil {
+	} else if b.update != nil {
 		return "", nil
-	} else if b.handsOut(key) {
+	} else if b.impliesCheckout(key) {
 		key = asset.InUse
 	}
 	if key == "" {
 		return "", nil
 	}
-	b.step(name, key, b.phaseOf(key))
+	b.addTransition(name, key, b.phaseOf(key))
 	return "", nil
 }
 
 func (b *rowBuilder) phaseOf(state string) string {
-	if b.table.around.Phase == nil || !b.table.kind.Has(trait.Staged) {
+	if b.table.options.Phase == nil || !b.table.kind.Has(trait.Staged) {
 		return ""
 	}
-	return b.table.around.Phase(b.table.kind.Name, state)
+	return b.table.options.Phase(b.table.kind.Name, state)
 }
 
-// step adds the transition and what it leaves.
-func (b *rowBuilder) step(name, key, phase string) {
+// addTransition adds the transition to a state, with its phase history and its resolution and closing times.
+func (b *rowBuilder) addTransition(name, key, phase string) {
 	before := ""
-	if b.renewal != nil {
-		from := b.renewal.here.Shown(name).AsText()
+	if b.update != nil {
+		from := b.update.existing.Shown(name).AsText()
 		if before = b.phaseOf(from); from == key {
-			b.mark(trait.FieldResolvedAt, b.resolved)
-			b.mark(trait.FieldClosedAt, b.closed)
+			b.setTime(trait.FieldResolvedAt, b.resolved)
+			b.setTime(trait.FieldClosedAt, b.closed)
 			return
 		}
 		if before == "closed" && phase == "resolved" {
-			return // it closed by itself since, which is no news of the source
+			return // the ticket has closed automatically since, and the source has nothing new
 		}
-		if !b.renewal.mayReplace(name) {
-			b.renewal.keep(b.item, name, record.Text(key))
+		if !b.update.mayReplace(name) {
+			b.update.keepLocalValue(b.item, name, record.Text(key))
 			return
 		}
 	}
-	resolved, closed := b.finished(phase)
-	b.add(record.Mutation{Op: record.OpTransition, Field: name, Value: record.Text(key), On: on(firstMoment(closed, resolved, b.created))})
+	resolved, closed := b.completionTimes(phase)
+	b.add(record.Mutation{Op: record.OpTransition, Field: name, Value: record.Text(key), On: stampOrZero(firstNonZeroTime(closed, resolved, b.created))})
 	switch {
 	case phase == before:
 	case phase == "paused", phase == "open" && before != "":
-		b.enter(phase, firstMoment(b.changed, b.created))
+		b.addPhase(phase, firstNonZeroTime(b.changed, b.created))
 	case phase == "resolved":
-		b.enter(phase, resolved)
+		b.addPhase(phase, resolved)
 	case phase == "closed":
 		if !resolved.IsZero() && before != "resolved" {
-			b.enter("resolved", resolved)
+			b.addPhase("resolved", resolved)
 		}
-		b.enter(phase, closed)
+		b.addPhase(phase, closed)
 	}
-	b.mark(trait.FieldResolvedAt, resolved)
-	b.mark(trait.FieldClosedAt, closed)
+	b.setTime(trait.FieldResolvedAt, resolved)
+	b.setTime(trait.FieldClosedAt, closed)
 	if phase == "open" || phase == "paused" {
-		b.unmark(trait.FieldResolvedAt, trait.FieldClosedAt)
+		b.clearTimes(trait.FieldResolvedAt, trait.FieldClosedAt)
 	}
 }
 
-// unmark takes the marks of an end from a ticket that goes on.
-func (b *rowBuilder) unmark(fields ...string) {
+// clearTimes empties the given time fields of an existing ticket that is active again.
+func (b *rowBuilder) clearTimes(fields ...string) {
 	for _, field := range fields {
-		if b.renewal != nil && len(b.renewal.here.Shown(field)) > 0 {
+		if b.update != nil && len(b.update.existing.Shown(field)) > 0 {
 			b.add(record.Mutation{Op: record.OpSet, Field: field})
 		}
 	}
 }
 
-// enter notes that the ticket came into a phase.
-func (b *rowBuilder) enter(phase string, at time.Time) {
+// addPhase records that the ticket entered a phase.
+func (b *rowBuilder) addPhase(phase string, at time.Time) {
 	name := b.item.Record.String() + phase
-	if b.renewal != nil { // it may have been in this phase before
+	if b.update != nil { // it may have been in this phase before
 		name += at.UTC().Format(time.RFC3339)
 	}
 	b.add(record.Mutation{
-		Op: record.OpAppend, Field: trait.FieldPhases, Item: b.table.id("phase", name), On: on(at),
+		Op: record.OpAppend, Field: trait.FieldPhases, Item: b.table.deriveID("phase", name), On: stampOrZero(at),
 		Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(phase)}),
 	})
 }
 
-func (b *rowBuilder) mark(field string, at time.Time) {
+func (b *rowBuilder) setTime(field string, at time.Time) {
 	if !at.IsZero() {
 		b.add(record.Mutation{Op: record.OpSet, Field: field, Value: record.Instant(stamp(at)), On: stamp(at)})
 	}
 }
 
-// said adds what people said on the ticket, each with its time and its author where the cell names them.
-func (b *rowBuilder) said() (problem string, err error) {
+// addComments adds the row's replies and notes, each with its time and author if the cell has them.
+func (b *rowBuilder) addComments() (problem string, err error) {
 	t := b.table
 	for i, target := range t.targets {
 		cell := strings.TrimSpace(b.cells[i])
-		if !slices.Contains(lists, target) || cell == "" {
+		if !slices.Contains(commentFields, target) || cell == "" {
 			continue
 		}
-		remark := remarkOf(cell)
+		remark := parseComment(cell)
 		m := record.Mutation{
-			Op: record.OpAppend, Field: target, Item: t.id("said", fmt.Sprint(b.item.Record, i, cell)),
-			Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(t.readable(remark.text))}),
+			Op: record.OpAppend, Field: target, Item: t.deriveID("said", fmt.Sprint(b.item.Record, i, cell)),
+			Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(t.toMarkdown(remark.text))}),
 		}
-		if at, ok := t.instantIn(i, remark.when); ok {
+		if at, ok := t.parseDate(i, remark.when); ok {
 			m.On = stamp(at)
 		}
-		if who := callingOf(t.accountIn(b.cells, remark.account)); who != (calling{}) {
+		if who := parsePerson(t.nameOfAccount(b.cells, remark.account)); who != (personRef{}) {
 			author := record.Definition{Name: target, Target: identity.Person}
-			if m.By, problem, err = t.reference(b.item, author, who.written()); problem != "" || err != nil {
+			if m.By, problem, err = t.resolve(b.item, author, who.cellText()); problem != "" || err != nil {
 				return problem, err
 			}
-			t.tellNameless(m.By, who.name)
+			t.reportMissingName(m.By, who.name)
 		}
 		b.add(m)
 	}
 	return "", nil
 }
 
-// source keeps what the row is called in the tool that it comes from, and by its instant when that tool had changed it last. A record that is here under that
-// number has it anyway.
-func (b *rowBuilder) source() {
+// addSource stores the row's number in the source tool, dated to its last change there. That is unnecessary if it is the record's own
+// number.
+func (b *rowBuilder) addSource() {
 	t := b.table
-	number := t.number(b.cells)
-	if t.hasSeveralSources() { // what other tools call it is a field of its own
-		b.remember()
+	number := t.sourceNumber(b.cells)
+	if t.hasSeveralSources() { // the number in other tools is a separate field
+		b.addSourceChecksums()
 		return
 	}
 	switch {
 	case !t.kind.Has(trait.Brought):
 		b.item.Number = number
 		return
-	case b.renewal != nil && (number == "" || b.renewal.here.Shown(record.FieldNumber).AsText() == number), number == "" && b.changed.IsZero():
+	case b.update != nil && (number == "" || b.update.existing.Shown(record.FieldNumber).AsText() == number), number == "" && b.changed.IsZero():
 		return
 	}
 	facts := map[string]record.Value{"system": record.Text(cmp.Or(t.Tool, "table"))}
 	if number != "" {
 		facts["number"] = record.Text(number)
 	}
-	b.add(record.Mutation{Op: record.OpSet, Field: trait.FieldSource, Value: record.Named(facts), On: on(b.changed)})
+	b.add(record.Mutation{Op: record.OpSet, Field: trait.FieldSource, Value: record.Named(facts), On: stampOrZero(b.changed)})
 	if number != "" {
 		b.add(record.Mutation{Op: record.OpSet, Field: trait.FieldSourceNumber, Value: record.Text(number)})
 	}

@@ -5,25 +5,25 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// spelled gives a name as the table writes it first, so that its other spellings stand for the same new record.
-func (t *Table) spelled(kind, name string) string {
-	of := alias{kind, plainName(name)}
-	if _, met := t.spelt[of]; !met {
-		t.spelt[of] = name
+// firstSpelling returns a name as the table first spells it, so that other spellings refer to the same new record.
+func (t *Table) firstSpelling(kind, name string) string {
+	of := nameKey{kind, normaliseName(name)}
+	if _, met := t.firstSpellings[of]; !met {
+		t.firstSpellings[of] = name
 	}
-	return t.spelt[of]
+	return t.firstSpellings[of]
 }
 
-// ownCategory gives the category that a site has beside those of the configuration, and queues it where there is none by that name.
-func (t *Table) ownCategory(item *Item, word string) (category record.Value, problem string, err error) {
-	switch found := t.around.Here.Match(ticket.Category, word); {
+// resolveCustomCategory returns the site's own category for a word that the configuration lacks, queueing a new category if needed.
+func (t *Table) resolveCustomCategory(item *Item, word string) (category record.Value, problem string, err error) {
+	switch found := t.options.Here.Match(ticket.Category, word); {
 	case len(found) > 0 && found[0].Title != word:
-		t.tell(item, ticket.Category, word, found[0])
+		t.reportMatch(item, ticket.Category, word, found[0])
 		return record.Text(found[0].Title), "", nil
 	case len(found) > 0:
 		return record.Text(word), "", nil
 	}
-	word = t.spelled(ticket.Category, word)
-	_, err = t.named(ticket.Category, word, item.Line)
+	word = t.firstSpelling(ticket.Category, word)
+	_, err = t.ensureRecord(ticket.Category, word, item.Line)
 	return record.Text(word), "", err
 }

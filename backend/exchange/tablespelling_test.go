@@ -11,8 +11,8 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// made gives the titles of the new records of a kind.
-func made(drafts []record.Draft, kind string) []string {
+// createdTitles returns the titles of the new records of a kind.
+func createdTitles(drafts []record.Draft, kind string) []string {
 	var titles []string
 	for _, draft := range drafts {
 		if draft.Mutations[0].Op == record.OpCreate && draft.Mutations[0].Kind == kind {
@@ -22,20 +22,20 @@ func made(drafts []record.Draft, kind string) []string {
 	return titles
 }
 
-// Accents that stand apart from their letters are how a Mac writes names of files, and what is copied from them.
-const apartO, apartE = "o\u0308", "e\u0301"
+// macOS writes file names with decomposed accents, and text copied from them keeps that form.
+const decomposedO, decomposedE = "o\u0308", "e\u0301"
 
 func TestANameSpelledInAnotherWayIsTheOneThatIsHere(t *testing.T) {
-	var here population
+	var here existingRecords
 	desk := here.add(identity.Team, "Büro West")
 	here.add(identity.Team, "Field")
 	field := here.add(identity.Team, "Field.")
 	mail := here.add(catalog.Service, "E-mail")
 	ana := here.add(identity.Person, "Björn Strößner")
 	here.add(ticket.Category, "Door locks")
-	_, drafts := here.bring(t, ticket.Incident, strings.Join([]string{
+	_, drafts := here.importTable(t, ticket.Incident, strings.Join([]string{
 		"title,caller,team,service,category",
-		"One,Bj" + apartO + "rn STR" + apartO + "ßner,bu\u0308ro  west.,E-MAIL.,door  LOCKS.",
+		"One,Bj" + decomposedO + "rn STR" + decomposedO + "ßner,bu\u0308ro  west.,E-MAIL.,door  LOCKS.",
 		"Two,,Field.,,",
 	}, "\n"))
 	if len(drafts) != 2 {
@@ -54,16 +54,16 @@ func TestANameSpelledInAnotherWayIsTheOneThatIsHere(t *testing.T) {
 }
 
 func TestSpellingsWithinOneTableAreOneName(t *testing.T) {
-	_, drafts := population{}.bring(t, ticket.Incident, strings.Join([]string{
+	_, drafts := existingRecords{}.importTable(t, ticket.Incident, strings.Join([]string{
 		"title,caller,team,service,category",
 		"One,Zoé Durand,Network,VPN,Doors",
 		"Two,ZOE DURAND,network.,Vpn,doors.",
-		"Three,Zo" + apartE + " Durand.,NET WORK,vpn ,DOORS",
+		"Three,Zo" + decomposedE + " Durand.,NET WORK,vpn ,DOORS",
 	}, "\n"))
 	for kind, want := range map[string][]string{
 		identity.Person: {"Zoé Durand"}, identity.Team: {"Network", "NET WORK"}, catalog.Service: {"VPN"}, ticket.Category: {"Doors"},
 	} {
-		if got := made(drafts, kind); !slices.Equal(got, want) {
+		if got := createdTitles(drafts, kind); !slices.Equal(got, want) {
 			t.Errorf("of kind %s there are %q, want %q", kind, got, want)
 		}
 	}
@@ -72,8 +72,8 @@ func TestSpellingsWithinOneTableAreOneName(t *testing.T) {
 			t.Errorf("%s has the category %q", valueIn(draft, "title").AsText(), got.AsText())
 		}
 	}
-	_, drafts = population{}.bring(t, identity.Team, "Title,Site\nNetwork,BER\nnetwork.,ber\n")
-	if got := made(drafts, identity.Team); !slices.Equal(got, []string{"Network"}) {
+	_, drafts = existingRecords{}.importTable(t, identity.Team, "Title,Site\nNetwork,BER\nnetwork.,ber\n")
+	if got := createdTitles(drafts, identity.Team); !slices.Equal(got, []string{"Network"}) {
 		t.Errorf("a list of teams makes %q", got)
 	}
 }

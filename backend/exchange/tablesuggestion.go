@@ -39,17 +39,17 @@ type kindFit struct {
 	hasName bool              // a column holds the title, or the text that the title is taken from
 }
 
-func (f kindFit) fills(fields ...string) bool {
+func (f kindFit) mapsAnyOf(fields ...string) bool {
 	return slices.ContainsFunc(slices.Collect(maps.Values(f.fields)), func(field string) bool { return slices.Contains(fields, field) })
 }
 
-// fitsOf rates every importable kind by the number of columns that it has a field for, the best first.
-func fitsOf(header []string, kinds record.Catalogue) []kindFit {
+// rankKinds ranks the importable kinds by the number of columns that they have a field for, the best first.
+func rankKinds(header []string, kinds record.Catalogue) []kindFit {
 	var fits []kindFit
 	for i := range kinds {
 		if kind := &kinds[i]; IsImported(kind) {
 			fit := kindFit{kind: kind.Name, fields: SuggestTable(header, kind).Fields}
-			fit.hasName = fit.fills(kind.Title) || ticket.Is(kind.Name) && fit.fills(trait.FieldDescription)
+			fit.hasName = fit.mapsAnyOf(kind.Title) || ticket.Is(kind.Name) && fit.mapsAnyOf(trait.FieldDescription)
 			fits = append(fits, fit)
 		}
 	}
@@ -75,45 +75,45 @@ func fitOf(fits []kindFit, kind string) kindFit {
 	return kindFit{}
 }
 
-// suggestKinds gives the one kind that the headings identify, or else several candidates, the likeliest first.
+// suggestKinds returns the one kind that the headings identify, or else several candidates, the likeliest first.
 func suggestKinds(header []string, fits []kindFit) []string {
-	told := slices.DeleteFunc(vocabulary.KindsOf(header), func(kind string) bool { return fitOf(fits, kind).kind == "" })
-	if len(told) == 1 {
-		return told
+	candidates := slices.DeleteFunc(vocabulary.KindsOf(header), func(kind string) bool { return fitOf(fits, kind).kind == "" })
+	if len(candidates) == 1 {
+		return candidates
 	}
 	named := slices.DeleteFunc(slices.Clone(fits), func(fit kindFit) bool { return !fit.hasName })
-	if len(told) == 0 {
+	if len(candidates) == 0 {
 		if kind := evidentKind(fits, named); kind != "" {
 			return []string{kind}
 		}
 	}
 	for _, fit := range named {
-		if len(told) < kindChoicesMax && !slices.Contains(told, fit.kind) {
-			told = append(told, fit.kind)
+		if len(candidates) < kindChoicesMax && !slices.Contains(candidates, fit.kind) {
+			candidates = append(candidates, fit.kind)
 		}
 	}
-	return told
+	return candidates
 }
 
-// evidentKind gives the kind that the fields of the columns leave no doubt about, or "". A name alone is no evidence of a person.
+// evidentKind returns the kind that the mapped fields leave no doubt about, or "". A name alone is no evidence of a person.
 func evidentKind(fits, named []kindFit) string {
 	risk, grant := fitOf(fits, governance.KindRisk), fitOf(fits, governance.KindGrant)
 	incident, person := fitOf(fits, ticket.Incident), fitOf(fits, identity.Person)
 	switch {
-	case risk.fills(governance.FieldLikelihood) && risk.fills(governance.FieldImpact):
+	case risk.mapsAnyOf(governance.FieldLikelihood) && risk.mapsAnyOf(governance.FieldImpact):
 		return risk.kind
-	case grant.fills(governance.FieldRight) && grant.fills(governance.FieldHolder):
+	case grant.mapsAnyOf(governance.FieldRight) && grant.mapsAnyOf(governance.FieldHolder):
 		return grant.kind
 	case len(named) == 0:
-		return ticket.Incident // reading it says that no column holds the title
-	case incident.fills(trait.FieldTitle):
+		return ticket.Incident // mapColumns then reports that no column holds the title
+	case incident.mapsAnyOf(trait.FieldTitle):
 		if len(named[0].fields) < len(incident.fields)+ticketMargin {
 			return incident.kind
 		}
-	case person.hasName && person.fills(identity.FieldLogin):
+	case person.hasName && person.mapsAnyOf(identity.FieldLogin):
 		return person.kind
-	case person.hasName && person.fills(identity.FieldEmail, identity.FieldPhone, identity.FieldRoles) && !incident.hasName:
-		if !fitOf(fits, supplier.Supplier).fills(supplier.FieldWebsite, supplier.FieldCustomer, supplier.FieldContacts) {
+	case person.hasName && person.mapsAnyOf(identity.FieldEmail, identity.FieldPhone, identity.FieldRoles) && !incident.hasName:
+		if !fitOf(fits, supplier.Supplier).mapsAnyOf(supplier.FieldWebsite, supplier.FieldCustomer, supplier.FieldContacts) {
 			return person.kind
 		}
 	case incident.hasName && !person.hasName:
@@ -122,16 +122,16 @@ func evidentKind(fits, named []kindFit) string {
 	return ""
 }
 
-// settleKind takes the kind from the headings, or asks for it. A mapping that says which column holds the title has always meant
+// chooseOrAsk takes the kind from the headings, or asks for it. A mapping that says which column holds the title has always meant
 // tickets, or people where the headings name them, and is not asked about.
-func (t *Table) settleKind() {
-	fits := fitsOf(t.Headings, t.kinds)
+func (t *Table) chooseOrAsk() {
+	fits := rankKinds(t.Headings, t.kinds)
 	candidates := suggestKinds(t.Headings, fits)
-	mapped := kindFit{fields: t.around.Corrected}.fills(trait.FieldTitle) || len(t.Mapping.Fields) > 0
+	mapped := kindFit{fields: t.options.Corrected}.mapsAnyOf(trait.FieldTitle) || len(t.Mapping.Fields) > 0
 	switch {
 	case len(candidates) == 1:
 		t.Mapping.Kind = candidates[0]
-	case mapped && fitOf(fits, identity.Person).fills(identity.FieldEmail) && !fitOf(fits, ticket.Incident).hasName:
+	case mapped && fitOf(fits, identity.Person).mapsAnyOf(identity.FieldEmail) && !fitOf(fits, ticket.Incident).hasName:
 		t.Mapping.Kind = identity.Person
 	case mapped:
 		t.Mapping.Kind = ticket.Incident
@@ -140,8 +140,8 @@ func (t *Table) settleKind() {
 		for _, kind := range candidates {
 			fields := fitOf(fits, kind).fields
 			used := slices.DeleteFunc(slices.Clone(t.Headings), func(heading string) bool { return fields[heading] == "" })
-			choices = append(choices, QuestionChoice{Key: kind, Sample: shortened(strings.Join(used, ", "))})
+			choices = append(choices, QuestionChoice{Key: kind, Sample: truncateSample(strings.Join(used, ", "))})
 		}
-		t.ask(QuestionKind, "", choices...)
+		t.addQuestion(QuestionKind, "", choices...)
 	}
 }

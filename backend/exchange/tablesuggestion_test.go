@@ -20,7 +20,7 @@ func sharedTable(t *testing.T, path string) string {
 }
 
 func TestTheKindIsDetectedOrAskedFor(t *testing.T) {
-	s := newTables(t, nil)
+	s := newTableFixture(t, nil)
 	for headings, want := range map[string]string{ // a question mark stands before the first choice of a question
 		"Title": "incident", "Title,Colour": "incident", "Name,Subject,Email": "incident", "body,urgency": "incident",
 		"Name,E-mail,Login": "person", "Name,Email,Department,Location,Notes": "person", "Name,Phone": "person",
@@ -47,16 +47,16 @@ func TestTheSampleFilesOfSnipeITBecomeTheRightKind(t *testing.T) {
 		"assets": {"asset", "Backhoe"}, "accessories": {"supply", "Dragline"}, "consumables": {"supply", "Dragline"},
 		"locations": {"location", "Peace River"}, "users": {"person", "Reagen Tenant"},
 	} {
-		s := newTables(t, nil)
+		s := newTableFixture(t, nil)
 		s.around.Initial = nil
 		items, _ := s.read(t, sharedTable(t, "corpora/snipe-it/"+name+"-sample.csv"), exchange.TableMapping{})
 		items = slices.DeleteFunc(items, func(item exchange.Item) bool { return item.Along })
 		if len(items) == 0 || items[0].Title != want[1] {
-			t.Fatalf("%s gives\n%s", name, told(items))
+			t.Fatalf("%s gives\n%s", name, formatItems(items))
 		}
 		for _, item := range items {
 			repeated := name == "locations" && (item.Line == 16 || item.Line == 18) // Rocky Mountain House and Airdrie
-			if item.Kind != want[0] || item.Fresh == repeated {
+			if item.Kind != want[0] || item.IsNew == repeated {
 				t.Errorf("%s, line %d: kind %q. %s%s", name, item.Line, item.Kind, item.Problem, item.Skip)
 			}
 		}
@@ -66,16 +66,16 @@ func TestTheSampleFilesOfSnipeITBecomeTheRightKind(t *testing.T) {
 func TestTheColumnsOfASnipeITReportMayBeReordered(t *testing.T) {
 	const table = "Type,Username,Default Location,Category,Checked Out,Location,Asset Name,Asset Tag\n" +
 		"user,tbaker,Store,Laptops,Tom Baker,Lyon,nb-1,A-1\n"
-	items, _ := newTables(t, nil).read(t, table, exchange.TableMapping{})
+	items, _ := newTableFixture(t, nil).read(t, table, exchange.TableMapping{})
 	for _, want := range []string{"user: Tom Baker", `location: "Lyon"`, `class: "laptop"`, `status: "in_use"`} {
-		if got := told(items); !strings.Contains(got, want) {
+		if got := formatItems(items); !strings.Contains(got, want) {
 			t.Errorf("it became\n%s\nwithout %s", got, want)
 		}
 	}
 }
 
 func TestASavedGuessOfAnEarlierReleaseIsCorrected(t *testing.T) {
-	s := newTables(t, nil)
+	s := newTableFixture(t, nil)
 	s.around.Kept, s.around.Outdated = true, true
 	asPeople := exchange.TableMapping{Kind: "person", Fields: map[string]string{"Name": "title"}}
 	if _, layout := s.read(t, sharedTable(t, "faults/consumables.csv"), asPeople); layout.Mapping.Kind != "supply" {
@@ -90,20 +90,20 @@ func TestASavedGuessOfAnEarlierReleaseIsCorrected(t *testing.T) {
 
 func TestABodyIsTheDescriptionAndGivesAMissingTitle(t *testing.T) {
 	long := strings.Repeat("Seven words make up this short sentence. ", 4)
-	items, _ := newTables(t, nil).read(t, sharedTable(t, "faults/body-column.csv")+","+long+",1\n", exchange.TableMapping{})
+	items, _ := newTableFixture(t, nil).read(t, sharedTable(t, "faults/body-column.csv")+","+long+",1\n", exchange.TableMapping{})
 	for _, want := range []string{
 		"incident Screen flickers\n  description: \"It began after the move\"",
 		"incident The badge reader at the gate is dead\n  description: \"The badge reader at the gate is dead\"",
 		"incident Seven words make up this short sentence. Seven words make up this short…\n",
 	} {
-		if got := told(items); !strings.Contains(got, want) {
+		if got := formatItems(items); !strings.Contains(got, want) {
 			t.Errorf("it became\n%s\nwithout\n%s", got, want)
 		}
 	}
 }
 
 func TestUnusedTextAndUnreadableCellsAreWarnings(t *testing.T) {
-	s := newTables(t, nil)
+	s := newTableFixture(t, nil)
 	const table = "Title,Description,Details,Story,Colour,Urgency\n" +
 		"A,Short,It also hums when it is warm,It began after the move,Light blue,whenever\n" +
 		"B,,Only here is there a text,It stops after the third page,Red,#N/A\n"

@@ -10,14 +10,14 @@ func isStock(kind *record.Kind, field string) bool {
 	return kind.Name == supply.Supply && field == supply.FieldQuantity
 }
 
-// sameSupply gives the existing supply of a row. The same item in another location is another supply, with a stock of its own.
-func (t *Table) sameSupply(cells []string) (here *record.State, problem string, err error) {
-	if here, err = t.identify(&Item{}, cells); here != nil || err != nil {
-		return here, "", err
+// findSupply returns the existing supply for a row. The same item in another location is another supply, with its own stock.
+func (t *Table) findSupply(cells []string) (existing *record.State, problem string, err error) {
+	if existing, err = t.assignID(&Item{}, cells); existing != nil || err != nil {
+		return existing, "", err
 	}
 	name, location := t.cellOf(cells, t.kind.Title), t.cellOf(cells, supply.FieldStore)
 	var found []*record.State
-	for _, known := range t.around.Here.Match(t.kind.Name, name) {
+	for _, known := range t.options.Here.Match(t.kind.Name, name) {
 		state, err := t.views.View(known.ID)
 		if err != nil {
 			return nil, "", err
@@ -35,19 +35,19 @@ func (t *Table) sameSupply(cells []string) (here *record.State, problem string, 
 	case 1:
 		return found[0], "", nil
 	}
-	return nil, t.ambiguous(t.columnOf(t.kind.Title), name, t.kind.Name, len(found)), nil
+	return nil, t.ambiguityMessage(t.headingOf(t.kind.Title), name, t.kind.Name, len(found)), nil
 }
 
 // completeStock sets the quantity of an existing supply that was never counted. Otherwise the stock stays, because withdrawals since
 // the file was written would be lost, and a different quantity is reported.
-func (t *Table) completeStock(item *Item, here *record.State, count record.Mutation) {
-	stock, counted := here.Fields[count.Field]
+func (t *Table) completeStock(item *Item, existing *record.State, count record.Mutation) {
+	stock, counted := existing.Fields[count.Field]
 	switch {
 	case stock.Sum == count.Delta:
 	case !counted:
 		item.Mutations = append(item.Mutations, count)
 	default:
-		item.keep(t.labelOf(count.Field))
-		item.differs(count.Field, record.Integer(stock.Sum), record.Integer(count.Delta), true)
+		item.addKept(t.labelOf(count.Field))
+		item.addDifference(count.Field, record.Integer(stock.Sum), record.Integer(count.Delta), true)
 	}
 }

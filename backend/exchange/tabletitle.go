@@ -16,16 +16,16 @@ import (
 // impliedTitleRunesMax bounds a title that is taken from a description.
 const impliedTitleRunesMax = 80
 
-// titleOf gives the title of a row, and whether it was derived from other columns because the row has none.
+// titleOf returns the title of a row, and whether it was derived from other columns because the row has none.
 func (t *Table) titleOf(cells []string) (title string, implied bool) {
-	if title = t.writtenTitle(cells); title == "" {
+	if title = t.explicitTitle(cells); title == "" {
 		title, implied = t.impliedTitle(cells), true
 	}
 	return strings.Join(strings.Fields(title), " "), implied
 }
 
-// writtenTitle gives the title as the row has it. A person's name may be spread over two columns.
-func (t *Table) writtenTitle(cells []string) string {
+// explicitTitle returns the title that the row states. A person's name may be spread over two columns.
+func (t *Table) explicitTitle(cells []string) string {
 	if t.kind.Name != identity.Person {
 		return t.cellOf(cells, t.kind.Title)
 	}
@@ -40,7 +40,7 @@ func (t *Table) writtenTitle(cells []string) string {
 	return cmp.Or(parts[vocabulary.Whole], joined, t.cellOf(cells, identity.FieldTitle))
 }
 
-// impliedTitle derives a title from the other columns, or gives "". Names of assets are optional in Snipe-IT.
+// impliedTitle derives a title from the other columns, or returns "". Asset names are optional in Snipe-IT.
 func (t *Table) impliedTitle(cells []string) string {
 	switch {
 	case t.kind.Name == governance.KindGrant:
@@ -51,8 +51,8 @@ func (t *Table) impliedTitle(cells []string) string {
 			return model + " " + label
 		}
 	case t.titlesFromText():
-		if text := t.cellOf(cells, trait.FieldDescription); !isNothing(text) {
-			return beginningOf(t.readable(text))
+		if text := t.cellOf(cells, trait.FieldDescription); !isBlank(text) {
+			return firstLine(t.toMarkdown(text))
 		}
 	}
 	return ""
@@ -63,10 +63,10 @@ func (t *Table) titlesFromText() bool {
 	return !isKnownByName(t.kind) && slices.Contains(t.targets, trait.FieldDescription)
 }
 
-// beginningOf gives the first line of a Markdown text that has words in it, cut at a word if it is long.
-func beginningOf(text string) string {
+// firstLine returns the first line of a Markdown text that has words in it, cut at a word if it is long.
+func firstLine(text string) string {
 	for line := range strings.Lines(text) {
-		if !strings.ContainsFunc(line, isWritten) {
+		if !strings.ContainsFunc(line, isContentRune) {
 			continue
 		}
 		runes := []rune(strings.Join(strings.Fields(line), " "))
@@ -82,8 +82,8 @@ func beginningOf(text string) string {
 	return ""
 }
 
-// namesRecords reports whether the columns suffice to name new records or to find existing ones.
-func (t *Table) namesRecords() bool {
+// canIdentifyRecords reports whether the columns suffice to name new records or to find existing ones.
+func (t *Table) canIdentifyRecords() bool {
 	return slices.Contains(t.targets, t.kind.Title) || t.kind.Name == governance.KindGrant || t.titlesFromText() || t.isUpdateList()
 }
 
@@ -93,11 +93,11 @@ func (t *Table) isUpdateList() bool {
 		(slices.Contains(t.targets, asset.FieldTag) || slices.Contains(t.targets, asset.FieldSerial))
 }
 
-// untitled says why a row without a title cannot become a new record.
-func (t *Table) untitled(cells []string) string {
+// missingTitleMessage explains why a row without a title cannot become a new record.
+func (t *Table) missingTitleMessage(cells []string) string {
 	if field, value := t.identifyingCell(cells); value != "" && t.isUpdateList() {
 		return fmt.Sprintf("The column %s says %q, which no asset here has. Correct it, or add a column Name to create the asset.",
-			t.columnOf(field), value)
+			t.headingOf(field), value)
 	}
 	return "The line has no " + t.kind.Title + "."
 }

@@ -12,39 +12,39 @@ import (
 	"holdfast/backend/exchange/vocabulary"
 )
 
-// remark is something that was said, with its time and author as Jira writes them in front.
-type remark struct {
+// comment is a comment cell, with the time and author that Jira writes before the text.
+type comment struct {
 	when, account, text string
 }
 
-var datedEntry = regexp.MustCompile(`(?s)^(\d[^;\n]{5,30});([^;\n]{1,100});(.*)$`)
+var jiraComment = regexp.MustCompile(`(?s)^(\d[^;\n]{5,30});([^;\n]{1,100});(.*)$`)
 
-func remarkOf(cell string) remark {
-	if m := datedEntry.FindStringSubmatch(cell); m != nil {
-		return remark{when: m[1], account: m[2], text: strings.TrimSpace(m[3])}
+func parseComment(cell string) comment {
+	if m := jiraComment.FindStringSubmatch(cell); m != nil {
+		return comment{when: m[1], account: m[2], text: strings.TrimSpace(m[3])}
 	}
-	return remark{text: cell}
+	return comment{text: cell}
 }
 
-// instantIn reads a date as its column spells them.
-func (t *Table) instantIn(column int, text string) (time.Time, bool) {
+// parseDate parses a date in the date order of its column.
+func (t *Table) parseDate(column int, text string) (time.Time, bool) {
 	if text == "" {
 		return time.Time{}, false
 	}
-	return dates.Read(text, t.orders[column], t.zone)
+	return dates.Read(text, t.dateOrders[column], t.zone)
 }
 
-// callerOf gives who reported a ticket: some tools write the name in one column and the address in another.
-func (t *Table) callerOf(cells []string) calling {
-	who := callingOf(t.cellOf(cells, trait.FieldCaller))
-	if address := callingOf(t.cellOf(cells, vocabulary.CallerAddress)).address; who.address == "" {
+// requesterOf returns the ticket's requester. Some tools write the name in one column and the address in another.
+func (t *Table) requesterOf(cells []string) personRef {
+	who := parsePerson(t.cellOf(cells, trait.FieldCaller))
+	if address := parsePerson(t.cellOf(cells, vocabulary.CallerAddress)).address; who.address == "" {
 		who.address = address
 	}
 	return who
 }
 
-// written gives somebody as one cell names them.
-func (c calling) written() string {
+// cellText formats the person as a single cell, which parsePerson reads back.
+func (c personRef) cellText() string {
 	switch {
 	case c.address == "":
 		return c.name
@@ -54,26 +54,26 @@ func (c calling) written() string {
 	return c.name + " <" + c.address + ">"
 }
 
-// measure reads a date, a number, an amount or a yes or no of any kind of record.
-func (t *Table) measure(field record.Definition, column int, word string) (value record.Value, problem string, err error) {
-	if isNothing(word) {
+// parseScalar parses a date, an integer, an amount or a yes or no, according to the field's type.
+func (t *Table) parseScalar(field record.Definition, column int, word string) (value record.Value, problem string, err error) {
+	if isBlank(word) {
 		return nil, "", nil
 	}
 	switch field.Type {
 	case record.TypeInstant:
-		if at, ok := t.instantIn(column, word); ok {
+		if at, ok := t.parseDate(column, word); ok {
 			if field.Day {
 				at = t.storedDate(at)
 			}
 			return record.Instant(stamp(at)), "", nil
 		}
-		return nil, notADate(t.Headings[column], word), nil
+		return nil, invalidDateMessage(t.Headings[column], word), nil
 	case record.TypeInteger:
-		if n, ok := wholeNumber(word); ok {
+		if n, ok := parseInteger(word); ok {
 			return record.Integer(n), "", nil
 		}
 	case record.TypeMoney:
-		if cents, ok := centsOf(word); ok {
+		if cents, ok := parseCents(word); ok {
 			return record.Integer(cents), "", nil
 		}
 	case record.TypeFlag:
@@ -81,5 +81,5 @@ func (t *Table) measure(field record.Definition, column int, word string) (value
 			return record.Flag(yes), "", nil
 		}
 	}
-	return nil, fmt.Sprintf("The column %s says %q, which cannot be %s.", t.Headings[column], shortened(word), strings.ToLower(field.Label)), nil
+	return nil, fmt.Sprintf("The column %s says %q, which cannot be %s.", t.Headings[column], truncateSample(word), strings.ToLower(field.Label)), nil
 }

@@ -13,7 +13,7 @@ import (
 
 func TestUnknownWordsAreNamedAndNeverMadeUp(t *testing.T) {
 	const table = "Title,Status,Priority,Category\nA,parked,High,Hardware\nB,done,whenever,Coffee\n"
-	s := newTables(t, nil)
+	s := newTableFixture(t, nil)
 	items, layout := s.read(t, table, exchange.TableMapping{})
 	const want = `line 2: The column Status says "parked", which is no state here. Say which one it stands for.
 category Coffee
@@ -22,7 +22,7 @@ incident B
   status: "resolved"
   phases: "resolved"
 `
-	if got := told(items); got != want {
+	if got := formatItems(items); got != want {
 		t.Errorf("it became\n%s\nwant\n%s", got, want)
 	}
 	var unknown []string
@@ -36,22 +36,22 @@ incident B
 	}
 	said := map[string]exchange.Words{"status": {"Parked": "on_hold"}, "priority": {"whenever": "5"}, "category": {"Coffee": ""}}
 	items, _ = s.read(t, table, exchange.TableMapping{Words: said})
-	if got := told(items); !strings.Contains(got, `status: "on_hold"`) || !strings.Contains(got, `priority: "5"`) || strings.Contains(got, "Coffee") {
+	if got := formatItems(items); !strings.Contains(got, `status: "on_hold"`) || !strings.Contains(got, `priority: "5"`) || strings.Contains(got, "Coffee") {
 		t.Errorf("with what people said it became\n%s", got)
 	}
 }
 
 func TestPeopleAreFoundHoweverTheyAreWritten(t *testing.T) {
-	var here population
+	var here existingRecords
 	bjorn := here.add(identity.Person, "Björn Strößner", identity.FieldEmail, "bjoern@example.org")
 	siobhan := here.add(identity.Person, "Siobhán O'Connor")
 	for written, want := range map[string]record.ID{
 		"bjoern@EXAMPLE.org": bjorn, "Björn  Strößner": bjorn, `"Strößner, Björn"`: bjorn, "Björn Strößner <bjoern@example.org>": bjorn, `"Strößner, Björn <bjoern@example.org>"`: bjorn,
 		"Siobhán O’Connor": siobhan, "No Agent": {}, "Unassigned": {}, "nicht zugewiesen": {}, "-": {},
 	} {
-		items, _ := newTables(t, here).read(t, "Title,Caller,Agent,Watchers\nA,"+written+","+written+","+written+"\n", exchange.TableMapping{})
+		items, _ := newTableFixture(t, here).read(t, "Title,Caller,Agent,Watchers\nA,"+written+","+written+","+written+"\n", exchange.TableMapping{})
 		if len(items) != 1 {
-			t.Errorf("%s makes somebody:\n%s", written, told(items))
+			t.Errorf("%s makes somebody:\n%s", written, formatItems(items))
 			continue
 		}
 		for _, field := range []string{trait.FieldCaller, trait.FieldAssignee, trait.FieldWatchers} {
@@ -63,7 +63,7 @@ func TestPeopleAreFoundHoweverTheyAreWritten(t *testing.T) {
 }
 
 func TestANamesakeWithAnotherAddressIsSomebodyElse(t *testing.T) {
-	items, _ := newTables(
+	items, _ := newTableFixture(
 		t,
 		nil,
 	).read(t, "Title,Caller\nA,Jan Novák <jan1@example.org>\nB,Jan Novák <jan2@example.org>\nC,jan1@example.org\n", exchange.TableMapping{})
@@ -81,40 +81,40 @@ incident C
   caller: Jan Novák
   status: "new"
 `
-	if got := told(items); got != want {
+	if got := formatItems(items); got != want {
 		t.Errorf("it became\n%s\nwant\n%s", got, want)
 	}
 }
 
 func TestDatesThatCanBeReadInTwoWaysAreAsked(t *testing.T) {
 	const table = "Title,Created\nA,3/4/26\nB,5/6/26\n"
-	s := newTables(t, nil)
+	s := newTableFixture(t, nil)
 	items, layout := s.read(t, table, exchange.TableMapping{})
 	if len(items) != 0 || len(layout.Questions) != 1 ||
 		layout.Questions[0].Choices[1] != (exchange.QuestionChoice{Key: "month-first", Sample: "3/4/26 = 4 March 2026"}) {
 		t.Fatalf("%d records, and it asks %+v", len(items), layout.Questions)
 	}
 	items, _ = s.read(t, table, exchange.TableMapping{Answers: exchange.Answers{Dates: "month-first"}})
-	if got := told(items); !strings.Contains(got, "@2026-03-04") {
+	if got := formatItems(items); !strings.Contains(got, "@2026-03-04") {
 		t.Errorf("with the answer it became\n%s", got)
 	}
 	items, _ = s.read(t, "Title,Created,Closed\nA,3/4/26,25/4/26\n", exchange.TableMapping{})
-	if got := told(items); !strings.Contains(got, "@2026-04-03") {
+	if got := formatItems(items); !strings.Contains(got, "@2026-04-03") {
 		t.Errorf("beside a column that tells it became\n%s", got)
 	}
 	items, _ = s.read(t, "Title,Created\nA,soon\n", exchange.TableMapping{})
-	if got := told(items); got != "line 2: The column Created says \"soon\", which is no date. Write it as 2026-04-03 14:05.\n" {
+	if got := formatItems(items); got != "line 2: The column Created says \"soon\", which is no date. Write it as 2026-04-03 14:05.\n" {
 		t.Errorf("no date became\n%s", got)
 	}
 }
 
-// stored are the ids of records that are here already.
+// stored holds the existing records by id.
 type stored map[record.ID]*record.State
 
 func (s stored) View(id record.ID) (*record.State, error) { return s[id], nil }
 
 func TestTwoListsThatCountFromOneAreTwoLists(t *testing.T) {
-	s := newTables(t, nil)
+	s := newTableFixture(t, nil)
 	here := stored{}
 	s.around.Views = here
 	for _, list := range []struct {
@@ -130,7 +130,7 @@ func TestTwoListsThatCountFromOneAreTwoLists(t *testing.T) {
 		items, _ := s.read(t, list.table, exchange.TableMapping{})
 		fresh := 0
 		for _, item := range items {
-			if item.Fresh {
+			if item.IsNew {
 				fresh++
 				here[item.Record] = &record.State{ID: item.Record, Kind: item.Kind}
 			}
@@ -142,11 +142,11 @@ func TestTwoListsThatCountFromOneAreTwoLists(t *testing.T) {
 }
 
 func TestAMappingOfTheLastReleaseGoesOnWorking(t *testing.T) {
-	items, _ := newTables(t, nil).read(t, "Ref,What,Where,Who\nX-1,Broken,new,ana\n", exchange.TableMapping{
+	items, _ := newTableFixture(t, nil).read(t, "Ref,What,Where,Who\nX-1,Broken,new,ana\n", exchange.TableMapping{
 		Kind: ticket.Request, Key: "Ref", Fields: map[string]string{"What": "title", "Where": "status", "Who": "tags"}, State: "new",
 	})
 	const want = "request Broken\n  tags: \"ana\"\n  status: \"new\"\n  source_number: \"X-1\"\n"
-	if got := told(items); got != want {
+	if got := formatItems(items); got != want {
 		t.Errorf("it became\n%s\nwant\n%s", got, want)
 	}
 }
@@ -155,7 +155,7 @@ func TestTheHeadingsTellWhatIsListed(t *testing.T) {
 	for headings, want := range map[string]string{
 		"Name,E-mail,Login": identity.Person, "Titel,Name,E-Mail": ticket.Incident, "title,site": ticket.Incident, "Subject": ticket.Incident,
 	} {
-		if _, layout := newTables(t, nil).read(t, headings+"\n", exchange.TableMapping{}); layout.Mapping.Kind != want {
+		if _, layout := newTableFixture(t, nil).read(t, headings+"\n", exchange.TableMapping{}); layout.Mapping.Kind != want {
 			t.Errorf("%s lists records of kind %s, want %s", headings, layout.Mapping.Kind, want)
 		}
 	}

@@ -17,7 +17,7 @@ const (
 	WarnDuplicateName = "duplicate_name" // an earlier row has the same name
 )
 
-// Warning tells of cells of one column that are not imported although their rows are.
+// Warning reports cells of one column that are not imported although their rows are.
 type Warning struct {
 	Cause, Column string
 	Count         int
@@ -34,7 +34,7 @@ const (
 func isLongText(cell string) bool {
 	words := 0
 	for word := range strings.FieldsSeq(cell) {
-		if strings.ContainsFunc(word, isWritten) {
+		if strings.ContainsFunc(word, isContentRune) {
 			words++
 		}
 		if words >= longTextWords {
@@ -51,14 +51,14 @@ func (t *Table) warn(cause string, column int, cell string) {
 		heading = "#" + strconv.Itoa(column+1)
 	}
 	if !slices.ContainsFunc(t.warnings, func(w Warning) bool { return w.Cause == cause && w.Column == heading }) {
-		t.warnings = append(t.warnings, Warning{Cause: cause, Column: heading, Count: 1, Sample: shortened(cell)})
+		t.warnings = append(t.warnings, Warning{Cause: cause, Column: heading, Count: 1, Sample: truncateSample(cell)})
 	}
 }
 
 // warnOfUnusedText notes the long texts of a row that go into no field.
 func (t *Table) warnOfUnusedText(cells []string) {
 	for i, target := range t.targets {
-		if target == "" && i != t.keys && isLongText(cells[i]) {
+		if target == "" && i != t.keyColumn && isLongText(cells[i]) {
 			t.warn(WarnUnusedText, i, cells[i])
 		}
 	}

@@ -1,4 +1,5 @@
-// Package dates reads dates as people and tools spell them. Whether the day or the month comes first is told by a whole column, not by one date.
+// Package dates parses dates in the many formats that people and tools write. Whether the day or the month comes first is decided from
+// a whole column, not from one date.
 package dates
 
 import (
@@ -18,26 +19,26 @@ const (
 	MonthFirst Order = "month-first"
 )
 
-// Evidence is what a column says of its order.
+// Evidence collects what the cells of a column reveal about its date order.
 type Evidence struct {
 	dayFirst, monthFirst int
-	Open                 string // a date that can be read in two ways
-	Unread               string // a text that is no date
-	Timed                bool   // a date has a time and no zone
+	Open                 string // a sample date that is valid in both orders
+	Invalid              string // a sample text that is not a date
+	Timed                bool   // some date has a time but no zone
 }
 
-// Take looks at one cell.
+// Add examines one cell.
 func (e *Evidence) Take(text string) {
-	p, ok := split(text)
+	p, ok := parseParts(text)
 	switch {
 	case !ok:
-		e.Unread = text
+		e.Invalid = text
 		return
 	case p.zone == nil && p.timed:
 		e.Timed = true
 	}
 	switch {
-	case p.sure:
+	case p.unambiguous:
 	case p.first > monthsInYear:
 		e.dayFirst++
 	case p.second > monthsInYear:
@@ -47,7 +48,7 @@ func (e *Evidence) Take(text string) {
 	}
 }
 
-// Order gives the order that the column shows; it shows none where all dates can be read in two ways.
+// Order returns the order that most unambiguous dates have, or Unknown if there is no majority.
 func (e *Evidence) Order() Order {
 	switch {
 	case e.dayFirst > e.monthFirst:
@@ -60,10 +61,10 @@ func (e *Evidence) Order() Order {
 
 const monthsInYear = 12
 
-// parts are a date's parts as they stand there.
+// parts are the components of a date in the order in which they are written.
 type parts struct {
-	first, second, year int  // first and second are day and month when sure
-	sure                bool // which is which
+	first, second, year int // first and second are day and month if unambiguous is true
+	unambiguous         bool
 	clock               time.Duration
 	timed               bool
 	zone                *time.Location
@@ -78,17 +79,17 @@ var (
 	weekday   = regexp.MustCompile(`^\pL{2,}\.?, `)
 )
 
-// dayCount is a date as a spreadsheet keeps it, and writes it where nobody gave the cell the form of a date: days since the end of 1899, with the time as a
-// fraction.
-var dayCount = regexp.MustCompile(`^([2-6]\d{4})(?:[.,](\d{1,12}))?$`)
+// serialDate matches a date as spreadsheets store it and export it from cells without a date format: days since the end of 1899, with
+// the time as a fraction.
+var serialDate = regexp.MustCompile(`^([2-6]\d{4})(?:[.,](\d{1,12}))?$`)
 
-func counted(text string) (p parts, is bool) {
-	m := dayCount.FindStringSubmatch(text)
+func parseSerialDate(text string) (p parts, is bool) {
+	m := serialDate.FindStringSubmatch(text)
 	if m == nil {
 		return p, false
 	}
-	day := time.Date(1899, 12, 30, 0, 0, 0, 0, time.UTC).AddDate(0, 0, number(m[1]))
-	p = parts{first: day.Day(), second: int(day.Month()), year: day.Year(), sure: true, timed: m[2] != ""}
+	day := time.Date(1899, 12, 30, 0, 0, 0, 0, time.UTC).AddDate(0, 0, atoiOrZero(m[1]))
+	p = parts{first: day.Day(), second: int(day.Month()), year: day.Year(), unambiguous: true, timed: m[2] != ""}
 	if p.timed {
 		fraction, err := strconv.ParseFloat("0."+m[2], 64)
 		if err != nil {
@@ -99,31 +100,31 @@ func counted(text string) (p parts, is bool) {
 	return p, true
 }
 
-func split(text string) (p parts, ok bool) {
-	text = inDigits(strings.Join(strings.Fields(text), " "))
+func parseParts(text string) (p parts, ok bool) {
+	text = normaliseEastAsian(strings.Join(strings.Fields(text), " "))
 	if !nameDay.MatchString(text) {
 		text = weekday.ReplaceAllString(text, "")
 	}
-	if p, is := counted(text); is {
+	if p, is := parseSerialDate(text); is {
 		return p, true
 	}
 	var rest string
 	switch {
 	case yearFirst.MatchString(text):
 		m := yearFirst.FindStringSubmatch(text)
-		p = parts{year: number(m[1]), second: number(m[3]), first: number(m[4]), sure: true}
+		p = parts{year: atoiOrZero(m[1]), second: atoiOrZero(m[3]), first: atoiOrZero(m[4]), unambiguous: true}
 		rest = text[len(m[0]):]
 	case yearLast.MatchString(text):
 		m := yearLast.FindStringSubmatch(text)
-		p = parts{first: number(m[1]), second: number(m[3]), year: century(m[4]), sure: m[2] == "."}
+		p = parts{first: atoiOrZero(m[1]), second: atoiOrZero(m[3]), year: fullYear(m[4]), unambiguous: m[2] == "."}
 		rest = text[len(m[0]):]
 	case dayName.MatchString(text):
 		m := dayName.FindStringSubmatch(text)
-		p = parts{first: number(m[1]), second: monthNamed(m[2]), year: century(m[3]), sure: true}
+		p = parts{first: atoiOrZero(m[1]), second: monthNumber(m[2]), year: fullYear(m[3]), unambiguous: true}
 		rest = text[len(m[0]):]
 	case nameDay.MatchString(text):
 		m := nameDay.FindStringSubmatch(text)
-		p = parts{first: number(m[2]), second: monthNamed(m[1]), year: number(m[3]), sure: true}
+		p = parts{first: atoiOrZero(m[2]), second: monthNumber(m[1]), year: atoiOrZero(m[3]), unambiguous: true}
 		rest = text[len(m[0]):]
 	default:
 		return p, false
@@ -135,7 +136,7 @@ func split(text string) (p parts, ok bool) {
 	return p, rest == "" || p.readClock(rest)
 }
 
-func number(digits string) int {
+func atoiOrZero(digits string) int {
 	n, err := strconv.Atoi(digits)
 	if err != nil {
 		return 0
@@ -143,9 +144,9 @@ func number(digits string) int {
 	return n
 }
 
-// century gives the year that two digits stand for: no tool has tickets from before 1970.
-func century(digits string) int {
-	year := number(digits)
+// fullYear expands a two-digit year, assuming that no ticket is older than 1970.
+func fullYear(digits string) int {
+	year := atoiOrZero(digits)
 	switch {
 	case len(digits) == 4:
 		return year
@@ -160,7 +161,7 @@ func (p *parts) readClock(text string) bool {
 	if m == nil {
 		return false
 	}
-	hour, minute, second := number(m[1]), number(m[2]), number(m[3])
+	hour, minute, second := atoiOrZero(m[1]), atoiOrZero(m[2]), atoiOrZero(m[3])
 	if half := strings.ToLower(m[4]); half != "" {
 		if hour < 1 || hour > 12 {
 			return false
@@ -175,11 +176,12 @@ func (p *parts) readClock(text string) bool {
 	}
 	p.clock = time.Duration(hour)*time.Hour + time.Duration(minute)*time.Minute + time.Duration(second)*time.Second
 	p.timed = true
-	p.zone = offset(m[5])
+	p.zone = parseZone(m[5])
 	return true
 }
 
-func offset(text string) *time.Location {
+// parseZone returns the zone for "Z", "UTC", "GMT" or a numeric offset, and nil for "".
+func parseZone(text string) *time.Location {
 	switch text {
 	case "":
 		return nil
@@ -187,7 +189,7 @@ func offset(text string) *time.Location {
 		return time.UTC
 	}
 	digits := strings.ReplaceAll(text[1:], ":", "")
-	seconds := number(digits[:2])*3600 + number(digits[2:])*60
+	seconds := atoiOrZero(digits[:2])*3600 + atoiOrZero(digits[2:])*60
 	if text[0] == '-' {
 		seconds = -seconds
 	}
@@ -206,7 +208,7 @@ var monthNames = []struct {
 	{"jun", 6}, {"jul", 7}, {"aug", 8}, {"aoû", 8}, {"aou", 8}, {"sep", 9}, {"oct", 10}, {"okt", 10}, {"nov", 11}, {"dec", 12}, {"dez", 12}, {"déc", 12},
 }
 
-func monthNamed(name string) int {
+func monthNumber(name string) int {
 	name = strings.ToLower(name)
 	for _, known := range monthNames {
 		if strings.HasPrefix(name, known.name) {
@@ -216,14 +218,14 @@ func monthNamed(name string) int {
 	return 0
 }
 
-// Read gives the instant that a text names. A date without a time is its first moment; one without a zone is of the zone given.
+// Read parses a date with an optional time. A date without a time means midnight, and one without a zone is in the given zone.
 func Read(text string, order Order, zone *time.Location) (time.Time, bool) {
-	p, ok := split(text)
+	p, ok := parseParts(text)
 	if !ok {
 		return time.Time{}, false
 	}
 	day, month := p.first, p.second
-	if !p.sure && order == MonthFirst {
+	if !p.unambiguous && order == MonthFirst {
 		day, month = month, day
 	}
 	if p.zone != nil {

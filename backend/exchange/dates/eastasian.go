@@ -11,14 +11,14 @@ var (
 	eastAsianClock = regexp.MustCompile(`^(\pL{2})? ?(\d{1,2}) ?[:：時时点點시] ?(?:(\d{1,2}) ?[分분]?)?(?: ?:?(\d{1,2}) ?[秒초]?)?$`)
 )
 
-// afternoons and mornings are the words in front of a time of twelve hours.
+// mornings and afternoons are the words for AM and PM, which precede the time.
 const (
 	mornings   = "上午 午前 오전"
 	afternoons = "下午 午後 오후"
 )
 
-// inDigits gives such a date as 2026-4-3 2:05 PM, and any other text as it is.
-func inDigits(text string) string {
+// normaliseEastAsian rewrites such a date as 2026-4-3 2:05 PM, and returns any other text unchanged.
+func normaliseEastAsian(text string) string {
 	day := eastAsianDay.FindStringSubmatch(text)
 	if day == nil {
 		return text

@@ -7,7 +7,7 @@ import (
 	"holdfast/backend/exchange/dates"
 )
 
-// A text is no date, or one of the years that dates of tickets have; and what is no date in either order gives the column no evidence of one.
+// A parsed date must be in a plausible year, and a text that is invalid in both orders must not count as evidence of an order.
 func FuzzRead(f *testing.F) {
 	for _, seed := range []string{"2026-04-03 14:05", "3.4.26", "03/Apr/26 2:05 PM", "April 3, 2026", "2026-04-03T14:05:00+02:00", "31/12/2026", "0", "1/1/1 1:1"} {
 		f.Add(seed)

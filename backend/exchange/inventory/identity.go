@@ -16,10 +16,10 @@ var ErrUnidentified = errors.New("the inventory identifies no device")
 // agentStart matches the time of the first start, which the agent appends to the host name to form its device ID.
 var agentStart = regexp.MustCompile(`-\d{4}(-\d{2}){5}$`)
 
-// Lookup gives the name of the existing asset that has a value as its tag, serial number or name, or "".
+// Lookup returns the name of the existing asset that has a value as its tag, serial number or name, or "".
 type Lookup func(field, value string) (name string, err error)
 
-// Identifiers gives the names, tags and serial numbers by which the inventory may refer to existing assets.
+// Identifiers returns the names, tags and serial numbers by which the inventory may refer to existing assets.
 func (i *Inventory) Identifiers() []string {
 	all := []string{i.defaultName}
 	for _, row := range i.Rows {
@@ -28,7 +28,7 @@ func (i *Inventory) Identifiers() []string {
 	return slices.DeleteFunc(all, func(value string) bool { return value == "" })
 }
 
-// Resolve gives the rows to import. What a partial inventory omits stays as it is on a known device, and only a new device gets a
+// Resolve returns the rows to import. What a partial inventory omits stays as it is on a known device, and only a new device gets a
 // default name and class. The error is ErrUnidentified or that of lookup.
 func (i *Inventory) Resolve(lookup Lookup) ([]Row, error) {
 	rows := make([]Row, len(i.Rows))

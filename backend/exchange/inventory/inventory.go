@@ -1,4 +1,5 @@
-// Package inventory reads what GLPI's agent tells of a device, and gives it as the rows of a table: the device, and the screens at it.
+// Package inventory parses the device inventories of the GLPI agent into table rows for the asset import: one for the device and one
+// for each of its monitors.
 package inventory
 
 import (
@@ -23,11 +24,11 @@ import (
 // BytesMax bounds an inventory. One with 5,000 programs has 1 MB.
 const BytesMax = 16 << 20
 
-// ErrForeign is what Read gives for what is no inventory.
-var ErrForeign = errors.New("no inventory of GLPI's agent")
+// ErrNotInventory is returned by Read for input that is not an inventory.
+var ErrNotInventory = errors.New("no inventory of GLPI's agent")
 
-// file is the part of the agent's format that is kept. It has more sections, and newer agents more still.
-type file struct {
+// agentReport is the subset of the agent's format that is imported.
+type agentReport struct {
 	DeviceID string `json:"deviceid"`
 	Action   string `json:"action"`
 	ItemType string `json:"itemtype"`
@@ -87,125 +88,126 @@ type file struct {
 	} `json:"content"`
 }
 
-// Row is a device by the fields of an asset. What the agent did not tell is missing.
+// Row holds a device's values by asset field. Fields that the agent did not report are absent.
 type Row map[string]string
 
-// Inventory is what an agent tells of one device.
+// Inventory is an agent's report on one device.
 type Inventory struct {
 	Rows []Row // the device itself first
-	// Programs are all that is installed, sorted, each as asset.Program.Text; none: the agent did not look.
+	// Programs is the installed software, sorted, each as asset.Program.Text. It is empty if the agent did not scan for software.
 	Programs []string
 
 	defaultName, defaultClass string // of a new device whose inventory has none
 }
 
-// Read reads an inventory in UTF-8, or in UTF-16 as PowerShell writes it. Its error is ErrForeign.
+// Read parses an inventory in UTF-8, or in UTF-16 as PowerShell writes it. Its error is ErrNotInventory.
 func Read(raw []byte) (*Inventory, error) {
-	var told file
+	var report agentReport
 	raw, _, err := transform.Bytes(unicode.BOMOverride(transform.Nop), raw)
 	if err == nil {
-		err = json.Unmarshal(raw, &told)
+		err = json.Unmarshal(raw, &report)
 	}
-	// Agents of different systems write some values now as numbers, now as texts; the rest is read all the same.
-	if _, mistyped := errors.AsType[*json.UnmarshalTypeError](err); err != nil && !mistyped || words(told.DeviceID) == "" || told.Content == nil {
-		return nil, errors.Join(ErrForeign, err)
+	// Agents on different systems write some values as numbers or as strings. A type mismatch skips only that value.
+	if _, mistyped := errors.AsType[*json.UnmarshalTypeError](err); err != nil && !mistyped || collapseSpaces(report.DeviceID) == "" || report.Content == nil {
+		return nil, errors.Join(ErrNotInventory, err)
 	}
-	c := told.Content
-	if c.Device != nil || strings.HasPrefix(told.Action, "net") {
-		return c.inventory(told.ItemType), nil
+	c := report.Content
+	if c.Device != nil || strings.HasPrefix(report.Action, "net") {
+		return c.inventory(report.ItemType), nil
 	}
 	device := Row{}
-	device.tell(asset.FieldName, c.Hardware.Name)
-	device.tell(asset.FieldClass, classOf(told.ItemType, c.Hardware.Chassis, c.Hardware.Machine))
-	device.identify(asset.FieldSerial, c.Bios.Serial)
-	device.identify(asset.FieldTag, c.Bios.Tag)
-	device.identify(asset.FieldManufacturer, c.Bios.Manufacturer)
-	device.identify(asset.FieldModel, c.Bios.Model)
-	device.tell(asset.FieldUser, c.Hardware.User)
-	system := words(c.System.Name)
-	if version := words(c.System.Version); system != "" && !strings.Contains(system, version) {
+	device.set(asset.FieldName, c.Hardware.Name)
+	device.set(asset.FieldClass, classOf(report.ItemType, c.Hardware.Chassis, c.Hardware.Machine))
+	device.setUnlessPlaceholder(asset.FieldSerial, c.Bios.Serial)
+	device.setUnlessPlaceholder(asset.FieldTag, c.Bios.Tag)
+	device.setUnlessPlaceholder(asset.FieldManufacturer, c.Bios.Manufacturer)
+	device.setUnlessPlaceholder(asset.FieldModel, c.Bios.Model)
+	device.set(asset.FieldUser, c.Hardware.User)
+	system := collapseSpaces(c.System.Name)
+	if version := collapseSpaces(c.System.Version); system != "" && !strings.Contains(system, version) {
 		system += " " + version
 	}
-	device.tell(record.OwnPrefix+"operating_system", system)
+	device.set(record.OwnPrefix+"operating_system", system)
 	if len(c.Processors) > 0 {
-		device.tell(record.OwnPrefix+"processor", c.Processors[0].Name)
+		device.set(record.OwnPrefix+"processor", c.Processors[0].Name)
 		if cores := c.Processors[0].Cores; cores > 0 && device[asset.FieldClass] == "server" { // licences are counted by them
-			device.tell(record.OwnPrefix+"processors", strconv.Itoa(len(c.Processors)))
-			device.tell(record.OwnPrefix+"cores", strconv.Itoa(cores))
+			device.set(record.OwnPrefix+"processors", strconv.Itoa(len(c.Processors)))
+			device.set(record.OwnPrefix+"cores", strconv.Itoa(cores))
 		}
 	}
-	device.tell(record.OwnPrefix+"memory", gigabytes(c.Hardware.Memory, 1024))
+	device.set(record.OwnPrefix+"memory", gigabytes(c.Hardware.Memory, 1024))
 	largest := 0.0
 	for _, disk := range c.Disks {
 		if !strings.Contains(strings.ToLower(disk.Type), "removable") {
 			largest = max(largest, disk.Megabytes)
 		}
 	}
-	device.tell(record.OwnPrefix+"disk", gigabytes(largest, 1000))
+	device.set(record.OwnPrefix+"disk", gigabytes(largest, 1000))
 	for _, card := range c.Networks {
 		if !card.Virtual && isReachable(card.Address) && !strings.EqualFold(card.Status, "down") {
-			device.tell(record.OwnPrefix+"ip_address", card.Address)
-			device.identify(record.OwnPrefix+"mac_address", card.MAC)
+			device.set(record.OwnPrefix+"ip_address", card.Address)
+			device.setUnlessPlaceholder(record.OwnPrefix+"mac_address", card.MAC)
 			break
 		}
 	}
 	programs := make([]string, 0, len(c.Software))
-	for _, one := range c.Software {
-		if name := words(one.Name); name != "" {
-			programs = append(programs, asset.Program{Name: name, Version: one.Version, Publisher: one.Publisher}.Text())
+	for _, entry := range c.Software {
+		if name := collapseSpaces(entry.Name); name != "" {
+			programs = append(programs, asset.Program{Name: name, Version: entry.Version, Publisher: entry.Publisher}.Text())
 		}
 	}
 	slices.Sort(programs)
-	told.tellProtection(device)
+	report.addSecurityFields(device)
 	rows := []Row{device}
 	for _, screen := range c.Screens {
 		row := Row{}
-		if row.identify(asset.FieldSerial, screen.Serial); row[asset.FieldSerial] == "" {
-			continue // nothing tells it from the next one of its model
+		if row.setUnlessPlaceholder(asset.FieldSerial, screen.Serial); row[asset.FieldSerial] == "" {
+			continue // without a serial number it cannot be distinguished from others of its model
 		}
-		model := cmp.Or(words(screen.Caption), words(screen.Name), "Screen")
-		row.tell(asset.FieldName, model+" "+row[asset.FieldSerial])
-		row.tell(asset.FieldClass, "screen")
-		row.tell(asset.FieldModel, model)
-		row.identify(asset.FieldManufacturer, screen.Manufacturer)
-		row.tell(asset.FieldUser, device[asset.FieldUser])
+		model := cmp.Or(collapseSpaces(screen.Caption), collapseSpaces(screen.Name), "Screen")
+		row.set(asset.FieldName, model+" "+row[asset.FieldSerial])
+		row.set(asset.FieldClass, "screen")
+		row.set(asset.FieldModel, model)
+		row.setUnlessPlaceholder(asset.FieldManufacturer, screen.Manufacturer)
+		row.set(asset.FieldUser, device[asset.FieldUser])
 		rows = append(rows, row)
 	}
 	read := &Inventory{Rows: rows, Programs: slices.Compact(programs), defaultClass: "computer"}
-	read.defaultName = cmp.Or(words(agentStart.ReplaceAllString(words(told.DeviceID), "")), words(told.DeviceID))
+	read.defaultName = cmp.Or(collapseSpaces(agentStart.ReplaceAllString(collapseSpaces(report.DeviceID), "")), collapseSpaces(report.DeviceID))
 	return read, nil
 }
 
-// tellProtection says whether the system's disk is encrypted and a virus guard is up to date, where the agent knows.
-func (f *file) tellProtection(device Row) {
+// addSecurityFields sets whether the system disk is encrypted and an antivirus is up to date, if the agent reported that.
+func (f *agentReport) addSecurityFields(device Row) {
 	for _, drive := range f.Content.Drives {
 		if (drive.System || drive.Mount == "/") && drive.Encrypted != "" {
-			device.tell(record.OwnPrefix+"disk_encrypted", strconv.FormatBool(strings.EqualFold(drive.Encrypted, "yes")))
+			device.set(record.OwnPrefix+"disk_encrypted", strconv.FormatBool(strings.EqualFold(drive.Encrypted, "yes")))
 		}
 	}
 	current := false
 	for _, guard := range f.Content.Guards {
 		current = current || guard.Enabled && guard.Current
-		device.tell(record.OwnPrefix+"virus_guard_current", strconv.FormatBool(current))
+		device.set(record.OwnPrefix+"virus_guard_current", strconv.FormatBool(current))
 	}
 }
 
-func words(text string) string { return strings.Join(strings.Fields(text), " ") }
+func collapseSpaces(text string) string { return strings.Join(strings.Fields(text), " ") }
 
-func (r Row) tell(field, value string) {
-	if value = words(value); value != "" {
+func (r Row) set(field, value string) {
+	if value = collapseSpaces(value); value != "" {
 		r[field] = value
 	}
 }
 
-// identify is tell without what a maker leaves in a device, such as "To Be Filled By O.E.M.".
-func (r Row) identify(field, value string) {
+// setUnlessPlaceholder is set, but ignores manufacturers' placeholders such as "To Be Filled By O.E.M.".
+func (r Row) setUnlessPlaceholder(field, value string) {
 	if !vocabulary.IsPlaceholder(field, value) {
-		r.tell(field, value)
+		r.set(field, value)
 	}
 }
 
-// gigabytes rounds as people say it: 16,301 MB of memory are 16 GB.
+// gigabytes rounds megabytes to whole gigabytes of the given size: 16,301 MB of memory are 16 GB. It returns "" for an implausible
+// value.
 func gigabytes(megabytes, of float64) string {
 	if whole := math.Round(megabytes / of); whole >= 1 && whole < 1<<31 {
 		return strconv.Itoa(int(whole))
@@ -213,13 +215,13 @@ func gigabytes(megabytes, of float64) string {
 	return ""
 }
 
-// classes of chassis, by words in their names.
+// chassis maps words in a chassis type to asset classes.
 var chassis = []struct{ word, class string }{
 	{"laptop", "laptop"}, {"notebook", "laptop"}, {"portable", "laptop"}, {"convertible", "laptop"}, {"detachable", "laptop"}, {"tablet", "tablet"},
 	{"server", "server"}, {"rack", "server"}, {"blade", "server"}, {"desktop", "desktop"}, {"tower", "desktop"}, {"all in one", "desktop"}, {"mini pc", "desktop"},
 }
 
-// classOf gives the class of a computer, or "" if the inventory does not say which sort it is.
+// classOf returns the asset class of a device, or "" if the inventory does not reveal it.
 func classOf(itemType, housing, machine string) string {
 	switch strings.ToLower(itemType) {
 	case "phone":
@@ -232,15 +234,15 @@ func classOf(itemType, housing, machine string) string {
 	if machine != "" && !strings.EqualFold(machine, "physical") {
 		return "virtual_machine"
 	}
-	for _, one := range chassis {
-		if strings.Contains(strings.ToLower(housing), one.word) {
-			return one.class
+	for _, entry := range chassis {
+		if strings.Contains(strings.ToLower(housing), entry.word) {
+			return entry.class
 		}
 	}
 	return ""
 }
 
-// Table writes rows as a table whose headings are the names of fields. Fields that no row tells have no column.
+// Table writes rows as CSV whose headings are field names. Fields that no row has get no column.
 func Table(rows []Row) (table []byte, headings []string) {
 	for _, row := range rows {
 		for field := range row {
@@ -252,7 +254,7 @@ func Table(rows []Row) (table []byte, headings []string) {
 	slices.Sort(headings)
 	var written bytes.Buffer
 	out := csv.NewWriter(&written)
-	_ = out.Write(headings) // memory takes all
+	_ = out.Write(headings) // writing to memory cannot fail
 	for _, row := range rows {
 		cells := make([]string, len(headings))
 		for i, field := range headings {

@@ -58,7 +58,7 @@ func TestAnInventoryTellsOfADeviceAndItsScreens(t *testing.T) {
 
 func TestWhatIsNoInventoryIsSaidToBeNone(t *testing.T) {
 	for _, raw := range []string{"", "{", "[]", `{"deviceid": "x"}`, `{"content": {}}`, `{"deviceid": 3, "content": {}}`} {
-		if rows, err := inventory.Read([]byte(raw)); !errors.Is(err, inventory.ErrForeign) {
+		if rows, err := inventory.Read([]byte(raw)); !errors.Is(err, inventory.ErrNotInventory) {
 			t.Errorf("%q: %v, %v", raw, rows, err)
 		}
 	}

@@ -44,7 +44,7 @@ var networkClasses = map[string]string{
 	"power": "ups", "computer": "computer",
 }
 
-// inventory gives the device that was scanned. The device ID names the scanning agent, so it is no fallback for the name.
+// inventory returns the device that was scanned. The device ID names the scanning agent, so it is no fallback for the name.
 func (n *networkSections) inventory(itemType string) *Inventory {
 	scanned, device := n.Device, Row{}
 	if scanned == nil {
@@ -52,23 +52,23 @@ func (n *networkSections) inventory(itemType string) *Inventory {
 	}
 	for _, component := range slices.Backward(n.Components) { // of a stack, the first chassis counts
 		if strings.EqualFold(component.Type, "chassis") {
-			device.identify(asset.FieldSerial, component.Serial)
-			device.identify(asset.FieldModel, component.Model)
+			device.setUnlessPlaceholder(asset.FieldSerial, component.Serial)
+			device.setUnlessPlaceholder(asset.FieldModel, component.Model)
 		}
 	}
-	device.identify(asset.FieldName, scanned.Name)
-	device.identify(asset.FieldSerial, scanned.Serial)
-	device.identify(asset.FieldTag, scanned.Tag)
-	device.identify(asset.FieldModel, scanned.Model)
-	device.identify(asset.FieldManufacturer, scanned.Manufacturer)
-	device.identify(asset.FieldLocation, scanned.Location)
-	device.identify(record.OwnPrefix+"mac_address", scanned.MAC)
-	device.tell(asset.FieldClass, cmp.Or(networkClasses[strings.ToLower(scanned.Type)], networkClasses[strings.ToLower(itemType)]))
+	device.setUnlessPlaceholder(asset.FieldName, scanned.Name)
+	device.setUnlessPlaceholder(asset.FieldSerial, scanned.Serial)
+	device.setUnlessPlaceholder(asset.FieldTag, scanned.Tag)
+	device.setUnlessPlaceholder(asset.FieldModel, scanned.Model)
+	device.setUnlessPlaceholder(asset.FieldManufacturer, scanned.Manufacturer)
+	device.setUnlessPlaceholder(asset.FieldLocation, scanned.Location)
+	device.setUnlessPlaceholder(record.OwnPrefix+"mac_address", scanned.MAC)
+	device.set(asset.FieldClass, cmp.Or(networkClasses[strings.ToLower(scanned.Type)], networkClasses[strings.ToLower(itemType)]))
 	if at := slices.IndexFunc(scanned.Addresses, isReachable); at >= 0 {
-		device.tell(record.OwnPrefix+"ip_address", scanned.Addresses[at])
+		device.set(record.OwnPrefix+"ip_address", scanned.Addresses[at])
 	}
 	if class := device[asset.FieldClass]; class == "network_device" || class == "storage" {
-		device.identify(record.OwnPrefix+"firmware", scanned.Firmware)
+		device.setUnlessPlaceholder(record.OwnPrefix+"firmware", scanned.Firmware)
 	}
 	ports := 0
 	for _, port := range n.Ports {
@@ -77,11 +77,11 @@ func (n *networkSections) inventory(itemType string) *Inventory {
 		}
 	}
 	if ports > 0 && device[asset.FieldClass] == "network_device" {
-		device.tell(record.OwnPrefix+"ports", strconv.Itoa(ports))
+		device.set(record.OwnPrefix+"ports", strconv.Itoa(ports))
 	}
 	read := &Inventory{Rows: []Row{device}, defaultClass: "other"}
 	if label := cmp.Or(device[asset.FieldSerial], device[asset.FieldTag]); label != "" {
-		read.defaultName = words(device[asset.FieldModel] + " " + label)
+		read.defaultName = collapseSpaces(device[asset.FieldModel] + " " + label)
 	}
 	return read
 }

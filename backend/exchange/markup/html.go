@@ -1,4 +1,4 @@
-// Package markup makes Markdown of what other tools keep texts in: HTML, and the wiki markup of Jira.
+// Package markup converts the text formats of other tools, HTML and Jira's wiki markup, to Markdown.
 package markup
 
 import (
@@ -13,25 +13,25 @@ var tags = regexp.MustCompile(
 	`(?i)</?(a|b|blockquote|br|code|div|em|h[1-6]|hr|i|img|li|ol|p|pre|s|span|strong|table|td|th|tr|u|ul|font|html|body)(\s[^<>]*)?/?>`,
 )
 
-// IsHTML reports whether a text has tags that HTML knows; "<name>" is none.
+// IsHTML reports whether a text contains known HTML tags. "<name>" is not one.
 func IsHTML(text string) bool { return tags.MatchString(text) }
 
-// hidden are elements whose text nobody sees.
+// hidden lists the elements whose text is not displayed.
 var hidden = map[string]bool{"script": true, "style": true, "head": true, "title": true, "template": true}
 
-// inline are the marks around the text of an element.
+// inline maps inline elements to their Markdown delimiters.
 var inline = map[string]string{"b": "**", "strong": "**", "em": "_", "i": "_", "code": "`", "s": "~~", "del": "~~"}
 
 // writer collects Markdown block by block.
 type writer struct {
 	out    strings.Builder
-	lists  []int // for each list that is open: the next number, or 0 without numbers
+	lists  []int // for each open list: the next number, or 0 if it is unordered
 	links  []string
 	hidden int
 	pre    int
 }
 
-// FromHTML gives the text of HTML with its paragraphs, lists, links and emphasis.
+// FromHTML converts HTML to Markdown, keeping paragraphs, lists, links and emphasis.
 func FromHTML(text string) string {
 	w := &writer{}
 	tokens := html.NewTokenizer(strings.NewReader(text))
@@ -40,20 +40,20 @@ func FromHTML(text string) string {
 		case html.ErrorToken:
 			return tidy(w.out.String())
 		case html.TextToken:
-			w.text(string(tokens.Text()))
+			w.writeText(string(tokens.Text()))
 		case html.StartTagToken, html.SelfClosingTagToken:
 			token := tokens.Token()
-			w.open(&token)
+			w.startTag(&token)
 		case html.EndTagToken:
 			name, _ := tokens.TagName()
-			w.close(string(name))
+			w.endTag(string(name))
 		}
 	}
 }
 
 var spaces = regexp.MustCompile(`[ \t\r\n]+`)
 
-func (w *writer) text(raw string) {
+func (w *writer) writeText(raw string) {
 	if w.hidden > 0 {
 		return
 	}
@@ -76,7 +76,7 @@ func attribute(token *html.Token, name string) string {
 	return ""
 }
 
-func (w *writer) open(token *html.Token) {
+func (w *writer) startTag(token *html.Token) {
 	if hidden[token.Data] && token.Type == html.StartTagToken {
 		w.hidden++
 	}
@@ -100,7 +100,7 @@ func (w *writer) open(token *html.Token) {
 		w.lists = append(w.lists, 1)
 		w.out.WriteString("\n")
 	case "li":
-		w.item()
+		w.startListItem()
 	case "pre":
 		w.pre++
 		w.out.WriteString("\n\n```\n")
@@ -114,7 +114,7 @@ func (w *writer) open(token *html.Token) {
 	}
 }
 
-func (w *writer) item() {
+func (w *writer) startListItem() {
 	if len(w.lists) == 0 {
 		w.lists = append(w.lists, 0)
 	}
@@ -127,7 +127,7 @@ func (w *writer) item() {
 	w.out.WriteString("\n" + strings.Repeat("  ", last) + mark)
 }
 
-func (w *writer) close(name string) {
+func (w *writer) endTag(name string) {
 	if hidden[name] && w.hidden > 0 {
 		w.hidden--
 	}
@@ -157,7 +157,7 @@ var (
 	emptyLines = regexp.MustCompile(`\n{3,}`)
 )
 
-// tidy leaves one empty line between paragraphs.
+// tidy trims trailing spaces and leaves one empty line between paragraphs.
 func tidy(text string) string {
 	text = lineEnd.ReplaceAllString(text, "\n")
 	return strings.TrimSpace(emptyLines.ReplaceAllString(text, "\n\n"))

@@ -9,7 +9,7 @@ import (
 
 var opening = regexp.MustCompile(`(?i)^\s*<(a|b|div|em|font|h[1-6]|i|li|p|span|strong|td|u)(?:\s[^<>]*)?>`)
 
-// PlainLine gives a name or a title without the HTML that stands around it. One that only speaks of a tag stays as it is.
+// PlainLine strips the HTML that wraps a name or a title. Text that merely mentions a tag is returned unchanged.
 func PlainLine(text string) string {
 	if !strings.Contains(text, "<") {
 		return text

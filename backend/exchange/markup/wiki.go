@@ -28,7 +28,7 @@ var (
 	wikiFence   = regexp.MustCompile(`\{(code|noformat)(:[^}]*)?\}`)
 )
 
-// FromWiki gives a text in the wiki markup of Jira as Markdown.
+// FromWiki converts Jira's wiki markup to Markdown.
 func FromWiki(text string) string {
 	var out []string
 	fenced := false
@@ -36,18 +36,18 @@ func FromWiki(text string) string {
 		if at := wikiFence.FindStringIndex(line); at != nil {
 			before, after := strings.TrimSpace(line[:at[0]]), strings.TrimSpace(line[at[1]:])
 			fenced = !fenced
-			out = appendFilled(out, before, "```", after)
+			out = appendNonEmpty(out, before, "```", after)
 			continue
 		}
 		if !fenced {
-			line = wikiLine(line)
+			line = convertWikiLine(line)
 		}
 		out = append(out, line)
 	}
 	return tidy(strings.Join(out, "\n"))
 }
 
-func appendFilled(lines []string, more ...string) []string {
+func appendNonEmpty(lines []string, more ...string) []string {
 	for _, line := range more {
 		if line != "" {
 			lines = append(lines, line)
@@ -56,7 +56,7 @@ func appendFilled(lines []string, more ...string) []string {
 	return lines
 }
 
-func wikiLine(line string) string {
+func convertWikiLine(line string) string {
 	mark := ""
 	if m := wikiBullets.FindStringSubmatch(line); m != nil {
 		line = line[len(m[0]):]

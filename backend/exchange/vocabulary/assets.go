@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// assetHeadings are those of tables of assets.
-var assetHeadings = meanings(map[string]string{
+// assetHeadings maps the headings of asset tables to fields.
+var assetHeadings = indexSynonyms(map[string]string{
 	CreatedAt: `created, created at, date created, date de création, erstellt, erstellt am`,
 	ChangedAt: `updated, updated at, last update, last updated, last inventory, dernière modification, geändert, letzte änderung`,
 	"name": `name, item name, asset name, device name, computer name, hostname, host name, device, computer,
@@ -34,18 +34,18 @@ var assetHeadings = meanings(map[string]string{
 	"own_operating_system": `operating system, os, operating system name, système d'exploitation, betriebssystem`,
 }, eastAsianAssetHeadings)
 
-// leading are the headings of tables of assets and supplies whose cells say more than another column that means the same:
-// where a device was handed out to is where it is.
-var leading = []string{"checkout type", "checked out to location", "item name", "remaining", "avail"}
+// preferredHeadings outrank other columns for the same field in tables of assets and supplies. For example, the location that a device
+// is checked out to is its actual location.
+var preferredHeadings = []string{"checkout type", "checked out to location", "item name", "remaining", "avail"}
 
-// Leads reports whether the cells of a column count before those of others that mean the same.
-func Leads(heading string) bool { return slices.Contains(leading, Plain(heading)) }
+// IsPreferred reports whether a column outranks others that map to the same field.
+func Leads(heading string) bool { return slices.Contains(preferredHeadings, Plain(heading)) }
 
-// IsFallback reports whether the cells of a column count only where others that mean the same are empty.
+// IsFallback reports whether a column is used only when the others for the same field are empty.
 func IsFallback(heading string) bool { return Plain(heading) == "default location" }
 
-// assetStates are the words for where an asset is in its life.
-var assetStates = meanings(map[string]string{
+// assetStates maps words to asset states.
+var assetStates = indexSynonyms(map[string]string{
 	"ordered":  `ordered, on order, bestellt, commandé`,
 	"in_stock": `in stock, stock, ready to deploy, deployable, available, pending, spare, in store, auf lager, lager, verfügbar, en stock, disponible`,
 	"in_use":   `in use, deployed, active, assigned, user, location, asset, checked out, production, operational, in betrieb, im einsatz, aktiv, en service, en production, utilisé`,
@@ -55,8 +55,8 @@ var assetStates = meanings(map[string]string{
 	"disposed": `disposed, disposed of, scrapped, sold, recycled, donated, entsorgt, verkauft, verschrottet, mis au rebut, vendu`,
 })
 
-// classes are the words for the classes of assets that Holdfast comes with.
-var classes = meanings(map[string]string{
+// classes maps words to the built-in asset classes.
+var classes = indexSynonyms(map[string]string{
 	"computer":        `computers, rechner, ordinateur, ordinateurs`,
 	"laptop":          `laptop, laptops, notebook, notebooks, portable, portables, macbook, ordinateur portable`,
 	"desktop":         `desktop, desktops, pc, pcs, workstation, workstations, tower, mini tower, all in one, arbeitsplatzrechner, desktop-pc`,
@@ -75,7 +75,7 @@ var classes = meanings(map[string]string{
 	"other":           `other, others, misc, miscellaneous, accessories, accessory, sonstiges, sonstige, zubehör, andere, autre, autres, divers`,
 })
 
-// Part says what a column tells of a person whom several columns name together.
+// Part is the part of a person's details that a column holds, when several columns describe one person.
 type Part string
 
 // The parts.
@@ -87,7 +87,7 @@ const (
 	Address Part = "address"
 )
 
-// PartOf gives what a column with a person says of them. GLPI calls people by their logins.
+// PartOf returns the part of a person's details that a column holds. GLPI names people by login.
 func PartOf(tool, heading string) Part {
 	plain := Plain(heading)
 	for _, part := range []struct {

@@ -1,8 +1,8 @@
 package vocabulary
 
-// contractWords are the words of tables of contracts and licences, by field. Which of their keys there are is up to the kind.
+// contractWords maps the words of contract and licence tables to choice keys, by field. The kind decides which keys exist.
 var contractWords = map[string]map[string]string{
-	"status": meanings(map[string]string{
+	"status": indexSynonyms(map[string]string{
 		"draft":        `draft, entwurf, brouillon`,
 		"under_review": `under review, in review, wird geprüft, in prüfung`,
 		"approved":     `approved, genehmigt, approuvé`,
@@ -10,20 +10,20 @@ var contractWords = map[string]map[string]string{
 		"expired":      `expired, ended, abgelaufen, ausgelaufen, expiré, échu`,
 		"terminated":   `terminated, cancelled, canceled, beendet, gekündigt, résilié`,
 	}),
-	"notice_unit": meanings(map[string]string{
+	"notice_unit": indexSynonyms(map[string]string{
 		"days": `day, days, tag, tage, tagen, jour, jours`, "weeks": `week, weeks, woche, wochen, semaine, semaines`,
 		"months": `month, months, monat, monate, monaten, mois`,
 	}),
-	"renewal": meanings(map[string]string{
+	"renewal": indexSynonyms(map[string]string{
 		"ends":      `never, none, no, manual, er endet, keine, nein, nie, jamais`,
 		"by_months": `tacit, automatic, auto, yes, er verlängert sich, automatisch, stillschweigend, ja, tacite, oui`,
 	}),
-	"price_period": meanings(map[string]string{
+	"price_period": indexSynonyms(map[string]string{
 		"month": `monthly, per month, monatlich, einen monat, pro monat, mensuel`, "quarter": `quarterly, per quarter, vierteljährlich, ein quartal, trimestriel`,
 		"half_year": `half-yearly, semi-annual, halbjährlich, ein halbes jahr, semestriel`, "year": `yearly, annual, annually, per year, jährlich, ein jahr, annuel`,
 		"once": `once, one-off, einmalig, die ganze laufzeit, unique`,
 	}),
-	"metric": meanings(map[string]string{
+	"metric": indexSynonyms(map[string]string{
 		"device": `per device, devices, gerät, geräte, je gerät`, "person": `per user, user, users, named user, je person, personen, benutzer`,
 		"core": `per core, cores, kern, kerne, je kern`,
 	}),

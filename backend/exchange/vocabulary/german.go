@@ -2,11 +2,11 @@ package vocabulary
 
 import "strings"
 
-// germanFields are the names that the interface has for fields in German, and what else people write above such columns. The first word of each is the
-// interface's, which a test there checks.
-var germanFields = several(germanWords)
+// germanFields maps German field labels and other common headings to fields. The first word of each list is the user interface's label,
+// which a frontend test checks.
+var germanFields = indexAmbiguousSynonyms(germanWords)
 
-// GermanField gives the name that the interface has for a field in German, or "".
+// GermanField returns the user interface's German label for a field, or "".
 func GermanField(name string) string {
 	label, _, _ := strings.Cut(germanWords[name], ",")
 	return label
@@ -401,8 +401,8 @@ var germanWords = map[string]string{
 	"due_on":             `Fällig am, Fällig, Frist`,
 }
 
-// otherFields are words for the fields that kinds are composed of, where a kind has no words of its own.
-var otherFields = several(map[string]string{
+// otherFields maps headings to the fields that many kinds share, for kinds without a vocabulary of their own.
+var otherFields = indexAmbiguousSynonyms(map[string]string{
 	"title":        `name, subject, summary`,
 	"start":        `begin, begins, from, start date, planned start`,
 	"end":          `until, to, ends, end date, planned end, expires, expires on`,
@@ -415,12 +415,12 @@ var otherFields = several(map[string]string{
 	"duplicate_of": `duplicate`,
 })
 
-// germanKinds are the names that the interface has for kinds of records in German.
+// germanKinds holds the user interface's German labels for record kinds.
 var germanKinds = map[string]string{
 	"incident": "Störung", "request": "Anfrage", "problem": "Problem", "change": "Änderung", "task": "Aufgabe", "visit": "Einsatz", "service": "Service",
 	"article": "Artikel", "asset": "Asset", "contract": "Vertrag", "licence": "Lizenz", "supplier": "Lieferant", "supply": "Verbrauchsmaterial",
 	"person": "Person", "team": "Team", "site": "Standort", "location": "Ort", "category": "Kategorie",
 }
 
-// GermanKind gives what the interface calls a kind of records in German, or "".
+// GermanKind returns the user interface's German label for a kind, or "".
 func GermanKind(name string) string { return germanKinds[name] }

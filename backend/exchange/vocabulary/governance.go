@@ -2,13 +2,13 @@ package vocabulary
 
 import "strings"
 
-// governanceHeadings are those of risk registers and lists of access, by kind.
+// governanceHeadings maps the headings of risk registers and access lists to fields, by kind.
 var governanceHeadings = map[string]map[string]string{
-	"risk": meanings(map[string]string{
+	"risk": indexSynonyms(map[string]string{
 		Number: `risk id, risk no, risiko id, risiko nr`, "title": `risk, risk name, risk title, risiko`, "description": `risk description, risikobeschreibung`,
 		"owner": `risk owner, risikoeigner`, "likelihood": `probability`, "risk_impact": `severity, auswirkung`, "review_on": `review date, next review, wiedervorlage`,
 	}),
-	"access": meanings(map[string]string{
+	"access": indexSynonyms(map[string]string{
 		"access_holder": `name, user, employee, email, e-mail, benutzer, mitarbeiter`, "of_right": `permission, entitlement, access right, berechtigung`,
 		"valid_until": `expires, expiry date, befristet bis`,
 	}),
@@ -16,14 +16,14 @@ var governanceHeadings = map[string]map[string]string{
 
 // governanceWords are the words of such tables, by field.
 var governanceWords = map[string]map[string]string{
-	"status": meanings(map[string]string{
+	"status": indexSynonyms(map[string]string{
 		"identified": `open, new, offen, neu, erkannt`, "treated": `in progress, mitigating, in behandlung`, "accepted": `akzeptiert`,
 		"granted": `active, enabled, aktiv, erteilt`, "revoked": `disabled, removed, inactive, gesperrt, entzogen`,
 	}),
 	"likelihood": ratings, "risk_impact": ratings,
 }
 
-var ratings = meanings(map[string]string{
+var ratings = indexSynonyms(map[string]string{
 	"1": `very low, rare, slight, negligible, insignificant, sehr gering, selten, unbedeutend`,
 	"2": `low, unlikely, minor, niedrig, gering, unwahrscheinlich`,
 	"3": `medium, possible, moderate, serious, mittel, möglich, spürbar`,
@@ -31,7 +31,8 @@ var ratings = meanings(map[string]string{
 	"5": `very high, almost certain, severe, ruinous, catastrophic, sehr hoch, fast sicher, existenzbedrohend`,
 })
 
-// Rating gives the step of a likelihood or an impact that is written with its number. That goes before the word, which each register uses in its own way.
+// Rating returns the level of a likelihood or an impact that is written with its number. The number outranks the word, which each
+// register uses differently.
 func Rating(field, word string) string {
 	if field != "likelihood" && field != "risk_impact" {
 		return ""

@@ -2,7 +2,7 @@ package vocabulary
 
 import "slices"
 
-// Columns that are no field of a ticket.
+// Column targets that are not ticket fields.
 const (
 	Number        = "number"         // in the tool that the table comes from
 	CreatedAt     = "created_at"     // when the ticket was made
@@ -11,8 +11,8 @@ const (
 	TicketKind    = "ticket_kind"    // whether it is an incident, a request, a problem or a change
 )
 
-// ticketHeadings are the headings of tables of tickets, by the field that they name.
-var ticketHeadings = meanings(map[string]string{
+// ticketHeadings maps the headings of ticket tables to fields.
+var ticketHeadings = indexSynonyms(map[string]string{
 	Number: `number, issue key, ticket number, ticket id, ticketnumber, #, id, nr, no, key, nummer, ticketnummer, ticket nr, ticket no, ticket #, numéro, numéro de ticket, n°, vorgangsnummer, incident number,
 		störungsnummer, request id, case number, reference, ref`,
 	CreatedAt: `created, created at, created on, created time, created date, opened, opened at, date created, opening date, open date, date d'ouverture, date de création, créé le, ouvert le, erstellt,
@@ -48,8 +48,8 @@ var ticketHeadings = meanings(map[string]string{
 	"hold_reason":     `hold reason, on hold reason, wartegrund`,
 }, eastAsianTicketHeadings)
 
-// personHeadings are those of tables of people.
-var personHeadings = meanings(map[string]string{
+// personHeadings maps the headings of tables of people to fields.
+var personHeadings = indexSynonyms(map[string]string{
 	"title": `name, full name, display name, anzeigename, nom, nom complet, vollständiger name, employee, mitarbeiter`,
 	"login": `login, username, user name, user id, benutzername, anmeldename, identifiant, account, konto, samaccountname`,
 	"email": `email, e-mail, mail, e-mail address, email address, e-mail-adresse, courriel, adresse e-mail`,
@@ -57,36 +57,37 @@ var personHeadings = meanings(map[string]string{
 	"phone": `phone, telephone, telefon, téléphone`,
 }, eastAsianPersonHeadings)
 
-// Headings gives the fields that a heading may name in tables of the kind, the likeliest first. Which of them the kind has is up to its definition.
+// Headings returns the fields that a heading may name in tables of the kind, the likeliest first. The caller checks which of them the
+// kind has.
 func Headings(kind, heading string) []string {
 	plain := Plain(heading)
 	german := germanFields[plain]
 	switch kind {
 	case "incident", "request":
-		return append(some(ticketHeadings[plain]), german...)
+		return append(listOrNil(ticketHeadings[plain]), german...)
 	case "person":
-		return append(some(personHeadings[plain]), german...)
+		return append(listOrNil(personHeadings[plain]), german...)
 	case "asset":
-		return append(some(assetHeadings[plain]), german...)
+		return append(listOrNil(assetHeadings[plain]), german...)
 	case "supply":
-		return slices.Concat(some(supplyHeadings[plain]), german, otherFields[plain], some(ticketHeadings[plain]))
+		return slices.Concat(listOrNil(supplyHeadings[plain]), german, otherFields[plain], listOrNil(ticketHeadings[plain]))
 	case "location":
 		if plain == "location name" {
-			return some("title")
+			return listOrNil("title")
 		}
 	}
-	return slices.Concat(some(governanceHeadings[kind][plain]), german, otherFields[plain], some(ticketHeadings[plain]))
+	return slices.Concat(listOrNil(governanceHeadings[kind][plain]), german, otherFields[plain], listOrNil(ticketHeadings[plain]))
 }
 
-func some(field string) []string {
+func listOrNil(field string) []string {
 	if field == "" {
 		return nil
 	}
 	return []string{field}
 }
 
-// due are the headings of columns that say when a ticket is due by the promises of its tool.
-var due = meanings(
+// dueHeadings are the headings of columns with the SLA due date from the source tool.
+var dueHeadings = indexSynonyms(
 	map[string]string{
 		"due": `due, due at, due by, due by time, due date, sla due date, sla due at, deadline, escalation at, escalated at, time to resolve, time to own, internal time to resolve, internal time to own,
 	fällig, fällig am, frist, fälligkeit, échéance, date d'échéance, temps de résolution, temps de prise en charge`,
@@ -94,10 +95,10 @@ var due = meanings(
 	eastAsianDue,
 )
 
-// IsDue reports whether a column says when tickets are due.
-func IsDue(heading string) bool { return due[Plain(heading)] != "" }
+// IsDue reports whether a column holds the due date of tickets.
+func IsDue(heading string) bool { return dueHeadings[Plain(heading)] != "" }
 
-// tools are those whose tables are known, by headings that no other tool has together.
+// tools lists the recognised tools, each with a combination of headings that only it exports.
 var tools = []struct {
 	name     string
 	headings []string
@@ -123,7 +124,7 @@ const (
 	freshdesk = "freshdesk"
 )
 
-// Tool gives the tool that writes tables with these headings, or "".
+// Tool returns the tool that exports tables with these headings, or "".
 func Tool(headings []string) string {
 	plain := plainAll(headings)
 	for _, tool := range tools {
@@ -138,18 +139,18 @@ func Tool(headings []string) string {
 	return ""
 }
 
-// ownHeadings are headings that mean something else in the tables of one tool.
-var ownHeadings = map[string]map[string]string{
+// toolHeadings lists, by tool, the headings that have a special meaning in its tables.
+var toolHeadings = map[string]map[string]string{
 	Jira: {"resolution": "resolution_code"},
 }
 
-// OwnHeading gives the field that a heading names in the tables of a tool, where it means something else elsewhere.
-func OwnHeading(tool, heading string) string { return ownHeadings[tool][Plain(heading)] }
+// ToolHeading returns the field that a heading names in one tool's tables only, or "".
+func OwnHeading(tool, heading string) string { return toolHeadings[tool][Plain(heading)] }
 
-// ofAnyList are the headings of columns that Holdfast's lists of any kind can have beside fields.
-var ofAnyList = meanings(map[string]string{
+// commonListHeadings are the columns other than fields that Holdfast's export of any list can have.
+var commonListHeadings = indexSynonyms(map[string]string{
 	"any": `created, createdat, changed, changedat, due, kind, site, erstellt, angelegt, geändert, fällig, art, standort`,
 })
 
-// IsOfAnyList reports whether a column may stand in a list of any kind that Holdfast wrote.
-func IsOfAnyList(heading string) bool { return ofAnyList[Plain(heading)] != "" }
+// IsCommonListHeading reports whether a column can appear in Holdfast's export of any list.
+func IsOfAnyList(heading string) bool { return commonListHeadings[Plain(heading)] != "" }

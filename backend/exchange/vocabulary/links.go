@@ -1,8 +1,7 @@
 package vocabulary
 
-// linkHeadings are the headings of columns with the numbers of other records, by what these are to the one of the row: the key of a link's meaning, or what records
-// of the two kinds usually are to each other.
-var linkHeadings = meanings(map[string]string{
+// linkHeadings maps the headings of columns with record numbers to a link type, or to the default type between the two kinds.
+var linkHeadings = indexSynonyms(map[string]string{
 	usualLink: `links, linked, linked issues, linked tickets, linked incidents, linked problems, related, related to, related tickets, related incidents, related issues,
 		related records, related problem, related change, problem, problem id, problem number, incidents, affected incidents, change request, rfc, verknüpft, verknüpfungen,
 		verknüpfte tickets, verknüpfte störungen, verwandte tickets, zugehörige störungen, zugehöriges problem, störungen, liens, tickets liés, incidents liés,
@@ -22,7 +21,7 @@ var linkHeadings = meanings(map[string]string{
 
 const usualLink = "usual"
 
-// LinkOf gives what the records that a column numbers are to the one of the row, "" for what they usually are; is reports whether it is such a column.
+// LinkOf reports whether a column holds links, and returns their type, or "" for the default type.
 func LinkOf(heading string) (as string, is bool) {
 	as = linkHeadings[Plain(heading)]
 	if as == usualLink {
@@ -31,11 +30,11 @@ func LinkOf(heading string) (as string, is bool) {
 	return as, as != ""
 }
 
-// counted are the headings above which tools write how many linked records there are, as well as which.
-var counted = meanings(
+// countHeadings are link headings under which some tools write the number of links instead of the records.
+var countHeadings = indexSynonyms(
 	map[string]string{"counted": `incidents, affected incidents, linked incidents, linked issues, linked tickets, related incidents, related tickets, störungen,
 	verknüpfte tickets, verknüpfte störungen, links, verknüpfungen`},
 )
 
-// MayCount reports whether a bare number in a column of links may say how many there are.
-func MayCount(heading string) bool { return counted[Plain(heading)] != "" }
+// MayCount reports whether a bare number in a link column may be a count of links.
+func MayCount(heading string) bool { return countHeadings[Plain(heading)] != "" }

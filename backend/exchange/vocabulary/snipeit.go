@@ -17,8 +17,8 @@ func CheckoutColumns(headings []string) (holder, holderType int, found bool) {
 	return holder, holderType, holder >= 0 && holderType >= 0 && (adjacent || reordered)
 }
 
-// SnipeITFields gives the asset fields of the columns whose headings have their meaning only in Snipe-IT's custom report and import
-// template, by heading. An empty field means that the column is not imported.
+// SnipeITFields returns, by heading, the asset fields of the columns that have their meaning only in Snipe-IT's custom report and
+// import template. An empty field means that the column is not imported.
 func SnipeITFields(headings []string) map[string]string {
 	plain := plainAll(headings)
 	holder, holderType, isReport := CheckoutColumns(headings)
@@ -45,7 +45,7 @@ func SnipeITFields(headings []string) map[string]string {
 // exported lists.
 var statusWithType = regexp.MustCompile(`^(.+) (deployed|deployable|undeployable|pending|archived)$`)
 
-// snipeITStates gives the asset states that a status label with a type may stand for, the likeliest first. Labels are free text, so
+// snipeITStates returns the asset states that a status label with a type may stand for, the likeliest first. Labels are free text, so
 // the type decides unless the label is more specific, as "Out for Repair" is.
 func snipeITStates(plain string) []string {
 	match := statusWithType.FindStringSubmatch(plain)
@@ -54,7 +54,7 @@ func snipeITStates(plain string) []string {
 	}
 	label, statusType := assetStates[match[1]], assetStates[match[2]]
 	if strings.HasPrefix(match[2], "deploy") {
-		return some(statusType)
+		return listOrNil(statusType)
 	}
-	return append(some(label), statusType)
+	return append(listOrNil(label), statusType)
 }

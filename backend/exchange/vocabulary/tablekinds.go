@@ -2,8 +2,8 @@ package vocabulary
 
 import "slices"
 
-// KindsOf gives the kinds of record that characteristic headings point to: none if the table has no such headings, and several, the
-// likeliest first, if the headings leave the kind open.
+// KindsOf returns the kinds that characteristic headings point to: none if the table has no such headings, and several, the likeliest
+// first, if they are ambiguous.
 func KindsOf(headings []string) []string {
 	plain := plainAll(headings)
 	if namesField(plain, ticketHeadings, "priority", "urgency", "resolved_at") {

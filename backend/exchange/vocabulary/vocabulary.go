@@ -1,5 +1,5 @@
-// Package vocabulary knows what other tools and people call the parts of a ticket, in English, German and French: the headings of tables, and the words for
-// states, priorities and channels.
+// Package vocabulary holds the synonyms that table imports recognise: column headings, and words for states, priorities, channels and
+// other choices, as other tools and people write them in English, German, French, Chinese, Japanese and Korean.
 package vocabulary
 
 import (
@@ -11,8 +11,8 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// Plain gives a word without capitals, accents, signs, spaces too many and the wide letters of East Asian keyboards: "Date d'ouverture" becomes
-// "date d ouverture".
+// Normalise removes letter case, accents, punctuation, extra spaces and full-width forms from a text: "Date d'ouverture" becomes "date
+// d ouverture".
 func Plain(text string) string {
 	var plain strings.Builder
 	for _, r := range norm.NFKD.String(strings.ToLower(text)) {
@@ -29,8 +29,8 @@ func Plain(text string) string {
 	return strings.Join(strings.Fields(plain.String()), " ")
 }
 
-// meanings turns lists of words, separated by commas, around: each word leads to what it means.
-func meanings(languages ...map[string]string) map[string]string {
+// indexSynonyms inverts maps from a key to its comma-separated synonyms, so that each synonym leads to its key.
+func indexSynonyms(languages ...map[string]string) map[string]string {
 	of := map[string]string{}
 	for _, lists := range languages {
 		for meaning, words := range lists {
@@ -42,8 +42,8 @@ func meanings(languages ...map[string]string) map[string]string {
 	return of
 }
 
-// several turns lists of words around where a word may mean several things.
-func several(lists map[string]string) map[string][]string {
+// indexAmbiguousSynonyms is indexSynonyms for words that may have several keys.
+func indexAmbiguousSynonyms(lists map[string]string) map[string][]string {
 	of := map[string][]string{}
 	for _, meaning := range slices.Sorted(maps.Keys(lists)) {
 		for word := range strings.SplitSeq(lists[meaning], ",") {
@@ -53,17 +53,17 @@ func several(lists map[string]string) map[string][]string {
 	return of
 }
 
-// truths are the words for yes and no.
-var truths = meanings(map[string]string{"yes": `yes, y, true, ja, j, wahr, oui, vrai, x, 1, on`, "no": `no, n, false, nein, falsch, non, faux, 0, off`})
+// booleans are the words for yes and no.
+var booleans = indexSynonyms(map[string]string{"yes": `yes, y, true, ja, j, wahr, oui, vrai, x, 1, on`, "no": `no, n, false, nein, falsch, non, faux, 0, off`})
 
-// IsTrue reads a yes or a no; known is false for any other word.
+// ParseBool parses a word for yes or no; known is false for any other word.
 func IsTrue(word string) (yes, known bool) {
-	said := truths[Plain(word)]
+	said := booleans[Plain(word)]
 	return said == "yes", said != ""
 }
 
-// nobody are words that stand where nobody does.
-var nobody = meanings(
+// nobody lists the words that mean no person or team.
+var nobody = indexSynonyms(
 	map[string]string{"nobody": `no agent, unassigned, not assigned, nobody, no one, none, n/a, na, not set, niemand, nicht zugewiesen, keine, keiner, offen,
 	non assigné, non attribué, aucun, personne, unknown, unbekannt, inconnu, null, nil`},
 	eastAsianNobody,
@@ -75,8 +75,8 @@ func IsNobody(cell string) bool {
 	return plain == "" || nobody[plain] != ""
 }
 
-// totals are what stands in front of the sums below a table.
-var totals = meanings(map[string]string{"total": `total, totals, grand total, sum, summe, gesamt, insgesamt, gesamtsumme, total général, somme`})
+// totals lists the labels of a row of totals.
+var totals = indexSynonyms(map[string]string{"total": `total, totals, grand total, sum, summe, gesamt, insgesamt, gesamtsumme, total général, somme`})
 
 // IsTotal reports whether a cell begins a row of sums.
 func IsTotal(cell string) bool { return totals[Plain(cell)] != "" }

@@ -5,8 +5,8 @@ import (
 	"slices"
 )
 
-// states are the words for the states of a ticket, by the key of the state in the life cycles that Holdfast comes with.
-var states = meanings(map[string]string{
+// states maps words to the ticket states of the built-in workflows.
+var states = indexSynonyms(map[string]string{
 	"new":      `new, neu, nouveau, nouvelle, open, offen, ouvert, ouverte, to do, todo, waiting for support, reopened, wieder offen, submitted, registered, eröffnet, gemeldet, reported`,
 	"assigned": `assigned, zugewiesen, processing (assigned), processing (planned), en cours (attribué), en cours (planifié), in bearbeitung (zugewiesen), in bearbeitung (geplant), attribué, zugeteilt`,
 	"in_progress": `in progress, work in progress, active, processing, in bearbeitung, en cours, wip, started, under investigation, escalated, in arbeit, being processed, bearbeitung,
@@ -19,8 +19,8 @@ var states = meanings(map[string]string{
 	"cancelled": `cancelled, canceled, abgebrochen, storniert, annulé, annulée, withdrawn, zurückgezogen, won't do, closed incomplete, declined, abgelehnt, refusé`,
 }, eastAsianStates)
 
-// alike are the states that other life cycles have for the same, in the order of preference.
-var alike = map[string][]string{
+// similarStates lists the equivalents of a state in other workflows, in order of preference.
+var similarStates = map[string][]string{
 	"assigned":    {"in_progress", "in_fulfilment", "assess"},
 	"in_progress": {"in_fulfilment", "assigned", "analysis", "implement"},
 	"on_hold":     {"analysis", "assess"},
@@ -28,7 +28,7 @@ var alike = map[string][]string{
 	"cancelled":   {"rejected", "closed"},
 }
 
-var priorities = meanings(map[string]string{
+var priorities = indexSynonyms(map[string]string{
 	"1": `critical, highest, very high, urgent, emergency, blocker, major, kritisch, sehr hoch, dringend, notfall, critique, très haute, très élevée, urgente, majeure, p1, prio 1`,
 	"2": `high, hoch, haute, élevée, important, wichtig, p2, prio 2`,
 	"3": `medium, moderate, normal, mittel, moyenne, normale, modérée, p3, prio 3, standard`,
@@ -37,13 +37,13 @@ var priorities = meanings(map[string]string{
 }, eastAsianPriorities)
 
 // levels are the words for impact and urgency.
-var levels = meanings(map[string]string{
+var levels = indexSynonyms(map[string]string{
 	"1": `critical, highest, very high, urgent, high, hoch, sehr hoch, kritisch, haute, très haute, yes, ja, oui, extensive / widespread, x, true, wahr, vrai`,
 	"2": `medium, moderate, normal, mittel, moyenne, normale, significant / large`,
 	"3": `low, lowest, very low, niedrig, sehr niedrig, gering, basse, très basse, no, nein, non, moderate / limited, minor / localized, false, falsch, faux`,
 }, eastAsianLevels)
 
-var channels = meanings(map[string]string{
+var channels = indexSynonyms(map[string]string{
 	"phone":        `phone, telephone, telefon, téléphone, call, ivr, anruf`,
 	"email":        `email, e-mail, mail, courriel`,
 	"self_service": `web, portal, self-service, self service, web form, webformular, portail, formulaire, api, web portal, helpdesk`,
@@ -52,7 +52,7 @@ var channels = meanings(map[string]string{
 	"monitoring":   `monitoring, event, alert, überwachung, supervision, event management`,
 }, eastAsianChannels)
 
-var resolutions = meanings(map[string]string{
+var resolutions = indexSynonyms(map[string]string{
 	"solved":           `done, fixed, solved, resolved, solved (permanently), erledigt, gelöst`,
 	"workaround":       `workaround, solved (work around), umgehung`,
 	"duplicate":        `duplicate, duplikat, doublon`,
@@ -60,8 +60,8 @@ var resolutions = meanings(map[string]string{
 	"explained":        `known error, user error, not a bug, works as designed`,
 })
 
-// kindsOfTicket are the words for what somebody reports or asks for, what is behind it, and what is changed.
-var kindsOfTicket = meanings(map[string]string{
+// kindsOfTicket maps the words for a ticket type to incident, request, problem or change.
+var kindsOfTicket = indexSynonyms(map[string]string{
 	"incident": `incident, störung, vorfall, panne, system incident`,
 	"request": `request, service request, service request with approvals, system service request, system service request with approvals, anfrage, serviceanfrage, service-anfrage, anforderung,
 		demande, demande de service`,
@@ -70,7 +70,8 @@ var kindsOfTicket = meanings(map[string]string{
 		standardänderung, notfalländerung, changement, demande de changement`,
 }, eastAsianKindsOfTicket)
 
-// KindOfTicket gives the kind of record that a word for a ticket's type stands for in the tables of a tool, or "". Freshdesk calls a problem what a customer has.
+// KindOfTicket returns the kind that a ticket type stands for in a tool's tables, or "". Freshdesk calls a customer's incident a
+// problem.
 func KindOfTicket(tool, word string) string {
 	kind := kindsOfTicket[Plain(word)]
 	if tool == freshdesk && kind == "problem" {
@@ -79,10 +80,11 @@ func KindOfTicket(tool, word string) string {
 	return kind
 }
 
-// Alike gives the states that other life cycles have instead of one, the likeliest first.
-func Alike(state string) []string { return alike[state] }
+// SimilarStates returns the equivalents of a state in other workflows, the likeliest first.
+func Alike(state string) []string { return similarStates[state] }
 
-// Means gives the keys that a word in a field of a ticket or an asset may stand for, the likeliest first. Which of them there are is up to the configuration.
+// CandidateKeys returns the choice keys that a word in a field may stand for, the likeliest first. The caller checks which of them the
+// configuration has.
 func Means(field, word string) []string {
 	plain := Plain(word)
 	var key string
@@ -100,16 +102,16 @@ func Means(field, word string) []string {
 	case "class":
 		key = classes[plain]
 	}
-	keys := some(key)
+	keys := listOrNil(key)
 	if field == "status" {
-		keys = slices.Concat(keys, alike[key], some(assetStates[plain]), snipeITStates(plain))
+		keys = slices.Concat(keys, similarStates[key], listOrNil(assetStates[plain]), snipeITStates(plain))
 	}
-	return slices.Concat(keys, some(contractWords[field][plain]), some(governanceWords[field][plain]))
+	return slices.Concat(keys, listOrNil(contractWords[field][plain]), listOrNil(governanceWords[field][plain]))
 }
 
 var rank = regexp.MustCompile(`^\d{1,2}\s*[-–.:)]?\s+`)
 
-// WithoutRank gives "High" for "2 - High": what counts is the word, as tools count from either end.
+// WithoutRank returns "High" for "2 - High". Only the word is reliable, because tools number from either end.
 func WithoutRank(word string) string {
 	if at := rank.FindStringIndex(word); at != nil && at[1] < len(word) {
 		return word[at[1]:]

@@ -15,7 +15,7 @@ func TestARowThatComesTwiceIsOneRecord(t *testing.T) {
 		"Ticket Number,Title\nT-1,Mouse\nT-2,Screen\nT-1,Mouse again\n":                                2,
 		"Name,Login,E-mail\nAna Lima,ana,ana@example.org\nA. Lima,ANA,\nAna,,Ana@example.org\nBen,,\n": 2,
 	} {
-		items, _ := newTables(t, nil).read(t, table, exchange.TableMapping{})
+		items, _ := newTableFixture(t, nil).read(t, table, exchange.TableMapping{})
 		fresh, skipped := 0, ""
 		for _, item := range items {
 			if item.Skip == "" && item.Problem == "" {
@@ -33,8 +33,8 @@ func TestWhatTheGroupWouldRefuseIsALineWithItsReason(t *testing.T) {
 	source, err := exchange.ReadTable(
 		strings.NewReader("Title,Agent\nMouse,Ben Low\nScreen,\n"),
 		exchange.TableMapping{},
-		newTables(t, nil).kinds,
-		newTables(t, nil).around,
+		newTableFixture(t, nil).kinds,
+		newTableFixture(t, nil).around,
 	)
 	if err != nil {
 		t.Fatal(err)

@@ -20,19 +20,19 @@ import (
 	"holdfast/backend/itsm/monitoring/check"
 )
 
-// line is one record as a line of JSON.
-type line struct {
-	Format   int                 `json:"format"`
-	Kind     string              `json:"kind"`
-	ID       record.ID           `json:"id"`
-	Space    record.Space        `json:"space"`
-	Archived bool                `json:"archived,omitempty"`
-	Created  origin              `json:"created"`
-	Values   []valueLine         `json:"values"`
-	Members  map[string][]any    `json:"members,omitempty"`
-	Items    map[string][]entry  `json:"items,omitempty"`
-	Sums     map[string]int64    `json:"sums,omitempty"`
-	Others   map[string][]exotic `json:"others,omitempty"` // values that lost a conflict, so that they are not lost here either
+// exportLine is one record in the JSON Lines export.
+type exportLine struct {
+	Format   int                       `json:"format"`
+	Kind     string                    `json:"kind"`
+	ID       record.ID                 `json:"id"`
+	Space    record.Space              `json:"space"`
+	Archived bool                      `json:"archived,omitempty"`
+	Created  origin                    `json:"created"`
+	Values   []valueLine               `json:"values"`
+	Members  map[string][]any          `json:"members,omitempty"`
+	Items    map[string][]itemLine     `json:"items,omitempty"`
+	Sums     map[string]int64          `json:"sums,omitempty"`
+	Others   map[string][]conflictLine `json:"others,omitempty"` // values that lost a conflict, so that the export does not drop them
 }
 
 // origin says who did something, when and on which device.
@@ -49,41 +49,40 @@ type valueLine struct {
 	origin
 }
 
-type entry struct {
+type itemLine struct {
 	ID    record.ID `json:"id"`
 	Value any       `json:"value"`
 	origin
 }
 
-type exotic struct {
+type conflictLine struct {
 	Value any `json:"value"`
 	origin
 }
 
-// lineFormat is the version of the lines.
-//
-//	1: the first.
+// lineFormat is the version of the export format.
 const lineFormat = 1
 
 // lineBytesMax bounds one line when it is read.
 const lineBytesMax = 16 << 20
 
-// Walker gives every record.
+// Walker iterates over all records.
 type Walker interface {
 	EachView(ctx context.Context, yield func(*record.State) error) error
 }
 
-// hidden are the kinds that hold a cluster together; another cluster has its own.
-var hidden = []string{
+// clusterKinds are the kinds that belong to one cluster and are neither exported nor imported.
+var clusterKinds = []string{
 	"device", "repository", "cluster", "sequence", "holder", identity.Invite, check.KindHistory,
 	connection.KindSecret, connection.KindProgress, connection.KindDelivery, connection.KindToken,
 }
 
-// Write writes every record as a line of JSON: people and services first, so that who is referred to comes before who refers, numbered records by number.
+// Write exports every record as a line of JSON. People and services come first, so that a record precedes those that refer to it, and
+// numbered records are sorted by number.
 func Write(ctx context.Context, from Walker, kinds record.Catalogue, to io.Writer) error {
 	var states []*record.State
 	err := from.EachView(ctx, func(state *record.State) error {
-		if !slices.Contains(hidden, state.Kind) {
+		if !slices.Contains(clusterKinds, state.Kind) {
 			states = append(states, state)
 		}
 		return nil
@@ -104,7 +103,7 @@ func Write(ctx context.Context, from Walker, kinds record.Catalogue, to io.Write
 		if err := ctx.Err(); err != nil {
 			return err
 		}
-		if err := out.Encode(lineOf(state)); err != nil {
+		if err := out.Encode(newExportLine(state)); err != nil {
 			return fault.Wrap(err, fault.DiskFull, "exchange.Write", "The export could not be written. Check that there is room where it goes, and try again.")
 		}
 	}
@@ -122,10 +121,10 @@ func originOf(o record.Origin) origin {
 // timeLayout keeps the milliseconds that stamps have.
 const timeLayout = "2006-01-02T15:04:05.000Z07:00"
 
-func lineOf(state *record.State) line {
-	l := line{
+func newExportLine(state *record.State) exportLine {
+	l := exportLine{
 		Format: lineFormat, Kind: state.Kind, ID: state.ID, Space: state.Space, Archived: state.Archived, Created: originOf(state.Created),
-		Values: []valueLine{}, Members: map[string][]any{}, Items: map[string][]entry{}, Sums: map[string]int64{}, Others: map[string][]exotic{},
+		Values: []valueLine{}, Members: map[string][]any{}, Items: map[string][]itemLine{}, Sums: map[string]int64{}, Others: map[string][]conflictLine{},
 	}
 	names := make([]string, 0, len(state.Fields))
 	for name := range state.Fields {
@@ -136,66 +135,68 @@ func lineOf(state *record.State) line {
 	slices.Sort(names)
 	for _, name := range names {
 		field := state.Fields[name]
-		l.add(name, &field)
+		l.addField(name, &field)
 	}
 	return l
 }
 
-func (l *line) add(name string, field *record.Field) {
+// addField adds a field's values, set members, list items and counter to the line.
+func (l *exportLine) addField(name string, field *record.Field) {
 	for i, held := range field.Values {
 		if i == 0 {
-			l.Values = append(l.Values, valueLine{name, jsonOf(held.Value), string(field.Rule), originOf(held.Origin)})
+			l.Values = append(l.Values, valueLine{name, valueToJSON(held.Value), string(field.Rule), originOf(held.Origin)})
 			continue
 		}
-		l.Others[name] = append(l.Others[name], exotic{jsonOf(held.Value), originOf(held.Origin)})
+		l.Others[name] = append(l.Others[name], conflictLine{valueToJSON(held.Value), originOf(held.Origin)})
 	}
 	for _, element := range field.Elements {
-		l.Members[name] = append(l.Members[name], jsonOf(element.Value))
+		l.Members[name] = append(l.Members[name], valueToJSON(element.Value))
 	}
 	for _, item := range field.Items {
-		l.Items[name] = append(l.Items[name], entry{item.ID, jsonOf(item.Value), originOf(item.Origin)})
+		l.Items[name] = append(l.Items[name], itemLine{item.ID, valueToJSON(item.Value), originOf(item.Origin)})
 	}
 	if field.Sum != 0 {
 		l.Sums[name] = field.Sum
 	}
 }
 
-// jsonOf gives a value as readable JSON that valueOf reads back to the same bytes; what JSON has no word for is {"cbor": base64}.
-func jsonOf(value record.Value) any {
+// valueToJSON returns readable JSON that valueFromJSON reads back to the same bytes. Anything that JSON cannot express becomes {"cbor":
+// base64}.
+func valueToJSON(value record.Value) any {
 	if len(value) == 0 {
 		return nil
 	}
-	for _, readable := range []any{value.AsText(), value.AsInteger(), value.AsFlag(), refOf(value), namedOf(value)} {
+	for _, readable := range []any{value.AsText(), value.AsInteger(), value.AsFlag(), refToJSON(value), namedToJSON(value)} {
 		if readable == nil {
 			continue
 		}
-		if back, err := valueOf(readable); err == nil && back.Equal(value) {
+		if back, err := valueFromJSON(readable); err == nil && back.Equal(value) {
 			return readable
 		}
 	}
 	return map[string]any{"cbor": base64.StdEncoding.EncodeToString(value)}
 }
 
-func refOf(value record.Value) any {
+func refToJSON(value record.Value) any {
 	if id := value.AsRef(); id != (record.ID{}) {
 		return map[string]any{"ref": id.String()}
 	}
 	return nil
 }
 
-func namedOf(value record.Value) any {
+func namedToJSON(value record.Value) any {
 	named := value.AsNamed()
 	if len(named) == 0 {
 		return nil
 	}
 	parts := make(map[string]any, len(named))
 	for name, part := range named {
-		parts[name] = jsonOf(part)
+		parts[name] = valueToJSON(part)
 	}
 	return map[string]any{"named": parts}
 }
 
-func valueOf(given any) (record.Value, error) {
+func valueFromJSON(given any) (record.Value, error) {
 	switch given := given.(type) {
 	case nil:
 		return nil, nil
@@ -209,12 +210,13 @@ func valueOf(given any) (record.Value, error) {
 		n, err := given.Int64()
 		return record.Integer(n), err
 	case map[string]any:
-		return groupOf(given)
+		return objectFromJSON(given)
 	}
 	return nil, errors.New("a value has no known form")
 }
 
-func groupOf(group map[string]any) (record.Value, error) {
+// objectFromJSON decodes the object forms that valueToJSON writes: a reference, raw CBOR or named parts.
+func objectFromJSON(group map[string]any) (record.Value, error) {
 	if text, ok := group["ref"].(string); ok {
 		id, err := uuid.Parse(text)
 		return record.Ref(id), err
@@ -229,7 +231,7 @@ func groupOf(group map[string]any) (record.Value, error) {
 	}
 	named := make(map[string]record.Value, len(parts))
 	for name, part := range parts {
-		value, err := valueOf(part)
+		value, err := valueFromJSON(part)
 		if err != nil {
 			return nil, err
 		}
@@ -238,7 +240,8 @@ func groupOf(group map[string]any) (record.Value, error) {
 	return record.Named(named), nil
 }
 
-func (o origin) on() clock.Stamp {
+// stamp returns the time of the origin, or 0 if it cannot be parsed.
+func (o origin) stamp() clock.Stamp {
 	at, err := parseTime(o.At)
 	if err != nil {
 		return 0

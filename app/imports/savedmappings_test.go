@@ -13,7 +13,7 @@ import (
 
 func TestAMappingIsKeptForTheSameHeadings(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "mappings.json")
-	kept, err := readKept(path)
+	kept, err := loadMappings(path)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -21,10 +21,10 @@ func TestAMappingIsKeptForTheSameHeadings(t *testing.T) {
 		Kind: "incident", Fields: map[string]string{"Was": "title"}, Words: map[string]exchange.Words{"status": {"geparkt": "on_hold"}},
 		Answers: exchange.Answers{Dates: "day-first", Separator: ";"},
 	}
-	if err := kept.keep([]string{"Nr", "Was"}, used, time.Unix(1, 0)); err != nil {
+	if err := kept.save([]string{"Nr", "Was"}, used, time.Unix(1, 0)); err != nil {
 		t.Fatal(err)
 	}
-	again, err := readKept(path)
+	again, err := loadMappings(path)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -38,11 +38,11 @@ func TestAMappingIsKeptForTheSameHeadings(t *testing.T) {
 }
 
 func TestWithoutAFileMappingsAreKnownUntilTheEnd(t *testing.T) {
-	kept, err := readKept("")
+	kept, err := loadMappings("")
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := kept.keep([]string{"Was"}, exchange.TableMapping{Kind: "incident"}, time.Unix(1, 0)); err != nil ||
+	if err := kept.save([]string{"Was"}, exchange.TableMapping{Kind: "incident"}, time.Unix(1, 0)); err != nil ||
 		kept.find([]string{"was"}).Mapping.Kind != "incident" {
 		t.Errorf("it is not known: %v", err)
 	}
@@ -53,7 +53,7 @@ func TestDamagedMappingsAreSetAside(t *testing.T) {
 	if err := os.WriteFile(path, []byte("{half"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := readKept(path); err != nil {
+	if _, err := loadMappings(path); err != nil {
 		t.Fatal(err)
 	}
 	if raw, err := os.ReadFile(path + ".damaged"); err != nil || string(raw) != "{half" {
@@ -69,7 +69,7 @@ func TestCorrectionsChangeWhatTheyName(t *testing.T) {
 		Words:  map[string]exchange.Words{"status": {"a": "new"}},
 	}
 	none := ""
-	got, err := corrected(mapping, &api.ImportCorrections{
+	got, err := applyCorrections(mapping, &api.ImportCorrections{
 		Key: &none, Columns: map[string]string{"Wer": "", "Wo": "location"}, Words: map[string]map[string]string{"status": {"b": "closed"}}, Answers: map[string]string{"dates": "day-first"},
 	})
 	want := exchange.TableMapping{
@@ -81,10 +81,10 @@ func TestCorrectionsChangeWhatTheyName(t *testing.T) {
 	if mapping.Fields["Wer"] != "caller" || mapping.Words["status"]["b"] != "" {
 		t.Errorf("what is kept changed along: %+v", mapping)
 	}
-	if got, err = corrected(mapping, &api.ImportCorrections{Kind: "person"}); err != nil || !reflect.DeepEqual(got, exchange.TableMapping{Kind: "person"}) {
+	if got, err = applyCorrections(mapping, &api.ImportCorrections{Kind: "person"}); err != nil || !reflect.DeepEqual(got, exchange.TableMapping{Kind: "person"}) {
 		t.Errorf("for another kind it is %+v, %v", got, err)
 	}
-	if _, err = corrected(mapping, &api.ImportCorrections{Answers: map[string]string{"colour": "red"}}); err == nil {
+	if _, err = applyCorrections(mapping, &api.ImportCorrections{Answers: map[string]string{"colour": "red"}}); err == nil {
 		t.Error("an answer that nobody asked for is taken")
 	}
 }

@@ -12,8 +12,8 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// learned gives what a table tells of somebody, by field.
-func learned(drafts []record.Draft, id record.ID) map[string]string {
+// importedFields returns the values that the drafts set on a person, by field.
+func importedFields(drafts []record.Draft, id record.ID) map[string]string {
 	told := map[string]string{}
 	for _, draft := range drafts {
 		for _, m := range draft.Mutations {
@@ -26,54 +26,54 @@ func learned(drafts []record.Draft, id record.ID) map[string]string {
 }
 
 func TestWhoIsHereGetsTheAddressThatTicketsTell(t *testing.T) {
-	var here population
+	var here existingRecords
 	ana := here.add(identity.Person, "Ana Ribeiro")
 	ben := here.add(identity.Person, "Ben Low", identity.FieldEmail, "ben@example.org")
-	summary, drafts := here.bring(t, ticket.Incident, strings.Join([]string{
+	summary, drafts := here.importTable(t, ticket.Incident, strings.Join([]string{
 		"Subject,From,From Email", "A,Ana Ribeiro,ana@example.org", "B,Ana Ribeiro,ana@example.org", "C,Ben Low,ben@example.org",
 	}, "\n"))
-	if got := learned(drafts, ana); len(got) != 1 || got[identity.FieldEmail] != "ana@example.org" {
+	if got := importedFields(drafts, ana); len(got) != 1 || got[identity.FieldEmail] != "ana@example.org" {
 		t.Errorf("of Ana it learned %v", got)
 	}
-	if got := learned(drafts, ben); len(got) > 0 || summary.Create[identity.Person] > 0 || summary.Change != 1 {
+	if got := importedFields(drafts, ben); len(got) > 0 || summary.Create[identity.Person] > 0 || summary.Change != 1 {
 		t.Errorf("of Ben it learned %v, and did %+v", got, summary)
 	}
 }
 
-// A list of devices knows people by their logins, the next one by their names.
+// A list of devices names people by login, and the next list by full name.
 func TestWhoIsCalledByTheLoginGetsTheName(t *testing.T) {
-	var here population
+	var here existingRecords
 	maren := here.add(identity.Person, "mokafor", identity.FieldLogin, "mokafor", identity.FieldEmail, "maren@example.org")
 	lin := here.add(identity.Person, "Lin", identity.FieldLogin, "mlin", identity.FieldEmail, "lin@example.org")
-	_, drafts := here.bring(t, ticket.Incident, "Subject,From,From Email\nA,Maren Okafor,maren@example.org\nB,Mei Lin,lin@example.org\n")
-	if got := learned(drafts, maren); len(got) != 1 || got[identity.FieldTitle] != "Maren Okafor" {
+	_, drafts := here.importTable(t, ticket.Incident, "Subject,From,From Email\nA,Maren Okafor,maren@example.org\nB,Mei Lin,lin@example.org\n")
+	if got := importedFields(drafts, maren); len(got) != 1 || got[identity.FieldTitle] != "Maren Okafor" {
 		t.Errorf("of Maren it learned %v", got)
 	}
-	if got := learned(drafts, lin); len(got) > 0 {
+	if got := importedFields(drafts, lin); len(got) > 0 {
 		t.Errorf("of Lin, whom people here call so, it learned %v", got)
 	}
 }
 
 func TestAListOfPeopleCompletesWhoIsHere(t *testing.T) {
-	var here population
+	var here existingRecords
 	ana := here.add(identity.Person, "Ana Ribeiro", "phone", "12")
 	ben := here.add(identity.Person, "Ben Low", identity.FieldLogin, "ben")
-	summary, drafts := here.bring(t, identity.Person, strings.Join([]string{
+	summary, drafts := here.importTable(t, identity.Person, strings.Join([]string{
 		"Name,E-mail,Phone,Login,Active", "Ana Ribeiro,ana@example.org,99,ana,no", "Ben Low,,34,ben2,", "Ana Ribeiro,other@example.org,,,",
 	}, "\n"))
-	if got := learned(drafts, ana); len(got) != 2 || got[identity.FieldEmail] != "ana@example.org" || got[identity.FieldLogin] != "ana" {
+	if got := importedFields(drafts, ana); len(got) != 2 || got[identity.FieldEmail] != "ana@example.org" || got[identity.FieldLogin] != "ana" {
 		t.Errorf("of Ana it learned %v", got)
 	}
-	if got := learned(drafts, ben); len(got) > 0 || summary.Create[identity.Person] != 2 {
+	if got := importedFields(drafts, ben); len(got) > 0 || summary.Create[identity.Person] != 2 {
 		t.Errorf("of Ben it learned %v, and did %+v: a namesake with another login or address is somebody else", got, summary)
 	}
 }
 
 func TestANameWithoutItsAccentsIsTheSamePerson(t *testing.T) {
-	var here population
+	var here existingRecords
 	zoe := here.add(identity.Person, "Zoë Müller")
 	here.add(identity.Person, "François Lefèvre")
-	summary, drafts := here.bring(t, ticket.Incident, strings.Join([]string{
+	summary, drafts := here.importTable(t, ticket.Incident, strings.Join([]string{
 		"Subject,Caller", "A,Lukasz Zak", "B,Łukasz Żak", "C,Zoe Muller", "D,Jose Gil <jose@example.org>", "E,José Gil <gil@example.org>", `F,"Ribeiro, Ana"`, "G,Fran?ois Lef?vre",
 	}, "\n"))
 	var names, told []string
@@ -99,16 +99,16 @@ func TestANameWithoutItsAccentsIsTheSamePerson(t *testing.T) {
 func TestAPoorerCopyOfAListTakesNothingAway(t *testing.T) {
 	const list = "Number,Subject,Description,Comments\nINC7,Wi‑Fi weak in café,It’s the “new” one,Très lent\n"
 	worn := strings.NewReplacer("‑", "?", "“", `?`, "”", `?`, "’", "'", "è", "e").Replace(list)
-	l := newLiving(t)
-	id := l.bring(t, list)[0].Record
-	for _, item := range l.bring(t, worn) {
+	l := newFakeSite(t)
+	id := l.importTable(t, list)[0].Record
+	for _, item := range l.importTable(t, worn) {
 		if item.Skip == "" {
 			t.Errorf("the poorer copy changes %+v", item.Mutations)
 		}
 	}
-	l = newLiving(t)
-	l.bring(t, worn)
-	l.bring(t, list)
+	l = newFakeSite(t)
+	l.importTable(t, worn)
+	l.importTable(t, list)
 	if got := l.shown(t, id, trait.FieldTitle); got != "Wi‑Fi weak in café" {
 		t.Errorf("the better copy leaves %q", got)
 	}
@@ -119,7 +119,7 @@ func TestAPoorerCopyOfAListTakesNothingAway(t *testing.T) {
 }
 
 func TestAnAccountWithoutANameIsTold(t *testing.T) {
-	table := newTables(t, nil)
+	table := newTableFixture(t, nil)
 	items, _ := table.read(
 		t,
 		"Summary,Issue key,Issue id,Comment\nA,P-1,1,04/Feb/26 8:00 AM;712020:bb;On it\nB,P-2,2,04/Feb/26 9:00 AM;712020:bb;Done\n",
@@ -127,7 +127,7 @@ func TestAnAccountWithoutANameIsTold(t *testing.T) {
 	)
 	var lacks []string
 	for _, item := range items {
-		lacks = append(lacks, item.Lacks...)
+		lacks = append(lacks, item.MissingFields...)
 	}
 	if len(lacks) != 1 || !strings.Contains(lacks[0], "account 712020:bb") {
 		t.Errorf("it tells %q", lacks)

@@ -8,39 +8,40 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// plainSigns are what programs write for characters that a code page lacks, beside leaving out accents.
-var plainSigns = map[rune]string{
+// asciiReplacements are what programs write for characters that a code page lacks, other than by dropping accents.
+var asciiReplacements = map[rune]string{
 	'ł': "l", 'Ł': "L", 'ø': "o", 'Ø': "O", 'đ': "d", 'Đ': "D", 'ð': "d", 'þ': "th", 'ı': "i", 'æ': "ae", 'Æ': "AE", 'œ': "oe", 'Œ': "OE", 'ß': "ss",
 	'‘': "'", '’': "'", '‚': "'", '“': `"`, '”': `"`, '„': `"`, '«': `"`, '»': `"`, '‐': "-", '‑': "-", '–': "-", '—': "-", '…': "...", '\u00a0': " ", '\u202f': " ",
 }
 
-// plainLetter gives a character without accents, as a keyboard without it writes it.
-func plainLetter(r rune) string {
-	if plain, known := plainSigns[r]; known {
+// stripAccent returns a character without its accents, or its ASCII replacement.
+func stripAccent(r rune) string {
+	if plain, known := asciiReplacements[r]; known {
 		return plain
 	}
 	base, _ := utf8.DecodeRuneInString(norm.NFD.String(string(r)))
 	return string(base)
 }
 
-// unaccented gives a name as somebody writes it who has no accents.
-func unaccented(name string) string {
+// stripAccents applies stripAccent to a whole name.
+func stripAccents(name string) string {
 	var plain strings.Builder
 	for _, r := range norm.NFC.String(name) {
 		if !unicode.Is(unicode.Mn, r) {
-			plain.WriteString(plainLetter(r))
+			plain.WriteString(stripAccent(r))
 		}
 	}
 	return plain.String()
 }
 
-// isWorn reports whether a text is another one that lost characters on its way through a code page: "Wi?Fi in cafe" was "Wi‑Fi in café".
-func isWorn(text, whole string) bool {
-	text, whole = norm.NFC.String(text), norm.NFC.String(whole)
-	if text == whole {
+// isLossyCopy reports whether text is original with characters lost in a code page conversion: "Wi?Fi in cafe" was "Wi‑Fi in café".
+// Equal texts report false.
+func isLossyCopy(text, original string) bool {
+	text, original = norm.NFC.String(text), norm.NFC.String(original)
+	if text == original {
 		return false
 	}
-	for _, r := range whole {
+	for _, r := range original {
 		if rest, same := strings.CutPrefix(text, string(r)); same {
 			text = rest
 			continue
@@ -49,8 +50,8 @@ func isWorn(text, whole string) bool {
 			return false
 		}
 		rest, lost := text, false
-		for _, instead := range []string{plainLetter(r), "??", "?", "\uFFFD"} {
-			if instead == "??" && r <= 0xFFFF { // two units of UTF-16 leave two signs
+		for _, instead := range []string{stripAccent(r), "??", "?", "\uFFFD"} {
+			if instead == "??" && r <= 0xFFFF { // only a UTF-16 surrogate pair leaves two question marks
 				continue
 			}
 			if rest, lost = strings.CutPrefix(text, instead); lost {

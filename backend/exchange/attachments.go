@@ -15,10 +15,10 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// kindFile is what the lines of attached files are called: those of one file follow each other, and all stand behind the records.
+// kindFile is the kind of the export lines that carry attachments. The lines of one file are consecutive, and all follow the records.
 const kindFile = "file"
 
-// fileLine is a piece of an attached file, or says that the device that wrote the export did not hold it.
+// fileLine is one chunk of an attachment, or a marker that the exporting device did not have the file.
 type fileLine struct {
 	Format int       `json:"format"`
 	Kind   string    `json:"kind"`
@@ -30,22 +30,22 @@ type fileLine struct {
 	Absent bool      `json:"absent,omitempty"`
 }
 
-// Piece is a part of an attached file.
-type Piece struct {
+// FileChunk is a part of an attachment.
+type FileChunk struct {
 	Blob     record.Hash
-	Size, At int64 // of the whole file; where the piece begins
+	Size, At int64 // size of the whole file and offset of this chunk, in bytes
 	Data     []byte
 }
 
-// Last reports whether the file is whole with this piece.
-func (p *Piece) Last() bool { return p.At+int64(len(p.Data)) == p.Size }
+// IsLast reports whether this chunk completes the file.
+func (p *FileChunk) IsLast() bool { return p.At+int64(len(p.Data)) == p.Size }
 
-// Opener gives the content of attached files; fault.NotFound where it is not here.
+// BlobOpener opens the content of attachments. The error is fault.NotFound if this device does not have it.
 type Opener interface {
 	Open(hash record.Hash) (io.ReadSeekCloser, error)
 }
 
-// WriteFiles writes the files that hang on records behind what Write wrote, each once.
+// WriteFiles appends the attachments of all records to an export that Write produced. Each file is written once.
 func WriteFiles(ctx context.Context, from Walker, files Opener, to io.Writer) error {
 	var named []attachment.File
 	known := map[record.Hash]bool{}
@@ -100,8 +100,8 @@ func writeFile(ctx context.Context, file *attachment.File, files Opener, out *js
 	}
 }
 
-// readFile reads the line of an attached file.
-func readFile(number int, raw []byte) Item {
+// parseFileLine turns an attachment line into an item.
+func parseFileLine(number int, raw []byte) Item {
 	item := Item{Line: number, Kind: kindFile}
 	var read fileLine
 	if err := json.Unmarshal(raw, &read); err != nil {
@@ -118,11 +118,11 @@ func readFile(number int, raw []byte) Item {
 		item.Skip = "The device that wrote the export did not hold the attached file."
 		return item
 	}
-	item.Piece, item.Fresh = &Piece{Blob: record.Hash(blob), Size: read.Size, At: read.At, Data: read.Data}, true
+	item.Chunk, item.IsNew = &FileChunk{Blob: record.Hash(blob), Size: read.Size, At: read.At, Data: read.Data}, true
 	return item
 }
 
-// Keeper takes attached files in, piece by piece, as the store's Blobs does.
+// BlobWriter stores attachments chunk by chunk. The store's Blobs implements it.
 type Keeper interface {
 	Has(hash record.Hash) bool
 	Upload(id record.ID) int64
@@ -131,33 +131,34 @@ type Keeper interface {
 	Abandon(id record.ID) error
 }
 
-// keeping stores the files of a source while it is read.
-type keeping struct {
+// attachmentSource stores the attachments of a source as they are read.
+type attachmentSource struct {
 	Source
 	ctx  context.Context
 	into Keeper
 	plan bool
 }
 
-// Keeping has the attached files of a source stored as they come by; plan: only told which are here.
+// WithAttachments wraps a source so that its attachments are stored as they are read. If plan is true, nothing is stored and files that
+// already exist are only reported.
 func Keeping(ctx context.Context, source Source, into Keeper, plan bool) Source {
-	return &keeping{source, ctx, into, plan}
+	return &attachmentSource{source, ctx, into, plan}
 }
 
-// Next gives the source's next item.
-func (k *keeping) Next() (Item, error) {
+// Next implements Source.
+func (k *attachmentSource) Next() (Item, error) {
 	item, err := k.Source.Next()
-	piece := item.Piece
+	piece := item.Chunk
 	if err != nil || piece == nil {
 		return item, err
 	}
-	if k.into.Has(piece.Blob) && piece.Last() {
-		item.Skip, item.Piece = "The attached file is here already.", nil
+	if k.into.Has(piece.Blob) && piece.IsLast() {
+		item.Skip, item.Chunk = "The attached file is here already.", nil
 	}
 	if k.plan || item.Skip != "" || k.into.Has(piece.Blob) {
 		return item, nil
 	}
-	if begun := k.into.Upload(item.Record); piece.At == 0 && begun > 0 { // of an import that was stopped
+	if begun := k.into.Upload(item.Record); piece.At == 0 && begun > 0 { // left over from an interrupted import
 		if err := k.into.Abandon(item.Record); err != nil {
 			return item, err
 		}
@@ -165,7 +166,7 @@ func (k *keeping) Next() (Item, error) {
 	if _, err = k.into.Extend(k.ctx, item.Record, piece.At, piece.Data); fault.Is(err, fault.Conflict) {
 		return Item{Line: item.Line, Problem: "A part of the attached file is missing before this one."}, nil
 	}
-	if err == nil && piece.Last() {
+	if err == nil && piece.IsLast() {
 		if _, err = k.into.Adopt(k.ctx, item.Record, piece.Size, piece.Blob); fault.Is(err, fault.Corrupt) {
 			return Item{Line: item.Line, Problem: "The attached file is damaged in the export."}, nil
 		}

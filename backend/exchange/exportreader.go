@@ -14,82 +14,85 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Lines reads what Write wrote. It is used from one goroutine at a time, and reads ahead on all cores: most of an import's time goes into reading.
-type Lines struct {
+// ExportReader is the Source for a file that Write produced. It is not safe for concurrent use. It parses ahead on all cores, because
+// parsing takes most of an import's time.
+type ExportReader struct {
 	scanner *bufio.Scanner
 	line    int
 	kinds   record.Catalogue
 	views   Views
-	seen    map[record.ID]bool // new records further up
-	twins   twins
-	ahead   []aheadLine
-	ended   error // io.EOF, or why the file cannot be read on behind ahead
-	readers []*plainReader
+	seen    map[record.ID]bool // new records earlier in the file
+	idMap   idMap
+	ahead   []bufferedLine
+	ended   error // io.EOF, or the error that follows the buffered lines
+	readers []*fastParser
 }
 
-// aheadLine is a line with what it says.
-type aheadLine struct {
+// bufferedLine is a line that was read ahead, with its parsed item.
+type bufferedLine struct {
 	number int
 	raw    []byte
 	item   Item
-	err    error // of the views
+	err    error // from looking up the existing record
 }
 
-// What is read ahead: so many lines, or so many bytes of long ones.
+// The reader buffers at most this many lines, or stops once it has this many bytes.
 const (
 	aheadLines = 256
 	aheadBytes = 1 << 20
 )
 
 // ReadLines reads an export. Records that are here already are skipped.
-func ReadLines(from io.Reader, kinds record.Catalogue, views Views) *Lines {
+func ReadLines(from io.Reader, kinds record.Catalogue, views Views) *ExportReader {
 	scanner := bufio.NewScanner(from)
 	scanner.Buffer(make([]byte, 64<<10), lineBytesMax)
-	return &Lines{scanner: scanner, kinds: kinds, views: views, seen: map[record.ID]bool{}}
+	return &ExportReader{scanner: scanner, kinds: kinds, views: views, seen: map[record.ID]bool{}}
 }
 
-// KnowingWhoIsHere has records of the file that are here under other ids brought together with them. It reads the file from its beginning, and leaves it there.
-func (l *Lines) KnowingWhoIsHere(from io.ReadSeeker, here *Directory) error {
-	l.twins = twins{}
+// MapExistingRecords finds the records of the file that already exist under other ids, so that they are merged instead of duplicated.
+// The file must be at its start, and is rewound afterwards.
+func (l *ExportReader) KnowingWhoIsHere(from io.ReadSeeker, here *Directory) error {
+	l.idMap = idMap{}
 	scanner := bufio.NewScanner(from)
 	scanner.Buffer(make([]byte, 64<<10), lineBytesMax)
-	plain := newPlainReader()
+	parser := newFastParser()
 	for scanner.Scan() {
 		raw := scanner.Bytes()
-		if !mayTwin(raw) {
+		if !mayBeMapped(raw) {
 			continue
 		}
-		read, err := parse(plain, raw)
+		read, err := parseLine(parser, raw)
 		if err != nil {
-			continue // it is refused when its turn comes
+			continue // Next reports it later
 		}
 		if existing, err := l.views.View(read.ID); err != nil {
 			return err
 		} else if existing == nil {
-			l.twins.find(here, &read)
+			l.idMap.add(here, &read)
 		}
 	}
 	_, err := from.Seek(0, io.SeekStart)
-	return err // a line that is too long is told when its turn comes
+	return err // Next reports an overlong line later
 }
 
-// Next gives the next record.
-func (l *Lines) Next() (Item, error) {
+// Next implements Source.
+func (l *ExportReader) Next() (Item, error) {
 	if len(l.ahead) == 0 && l.ended == nil {
-		l.gather()
-		l.readAhead()
+		l.fillBuffer()
+		l.parseBuffer()
 	}
 	if len(l.ahead) == 0 {
 		return Item{}, l.ended
 	}
 	next := l.ahead[0]
 	l.ahead = l.ahead[1:]
-	return l.once(next.item), next.err
+	return l.skipDuplicate(next.item), next.err
 }
 
-// once has a record that the file has twice skipped the second time: the first one may not be stored yet.
-func (l *Lines) once(item Item) Item {
-	if item.Problem != "" || item.Skip != "" || !item.Fresh || item.Piece != nil {
+// skipDuplicate skips the second occurrence of a record in the file. The store cannot detect it, because the first may not be stored
+// yet.
+func (l *ExportReader) skipDuplicate(item Item) Item {
+	if item.Problem != "" || item.Skip != "" || !item.IsNew || item.Chunk != nil {
 		return item
 	}
 	if l.seen[item.Record] {
@@ -99,37 +102,37 @@ func (l *Lines) once(item Item) Item {
 	return item
 }
 
-// gather takes the next lines out of the file.
-func (l *Lines) gather() {
-	l.ahead = make([]aheadLine, 0, aheadLines)
+// fillBuffer reads the next lines from the file.
+func (l *ExportReader) fillBuffer() {
+	l.ahead = make([]bufferedLine, 0, aheadLines)
 	for size := 0; len(l.ahead) < aheadLines && size < aheadBytes; {
 		if !l.scanner.Scan() {
 			if l.ended = io.EOF; l.scanner.Err() != nil {
-				l.ended = unreadable("The file has a line that is too long to be a record of an export.", l.scanner.Err())
+				l.ended = invalidFileError("The file has a line that is too long to be a record of an export.", l.scanner.Err())
 			}
 			return
 		}
 		l.line++
 		if raw := bytes.TrimSpace(l.scanner.Bytes()); len(raw) > 0 {
-			l.ahead = append(l.ahead, aheadLine{number: l.line, raw: bytes.Clone(raw)}) // the scanner goes on using its own
+			l.ahead = append(l.ahead, bufferedLine{number: l.line, raw: bytes.Clone(raw)}) // the scanner reuses its buffer
 			size += len(raw)
 		}
 	}
 }
 
-// readAhead reads the lines that were gathered.
-func (l *Lines) readAhead() {
+// parseBuffer parses the buffered lines in parallel.
+func (l *ExportReader) parseBuffer() {
 	var taken atomic.Int64
-	work := func(plain *plainReader) {
+	work := func(parser *fastParser) {
 		for i := int(taken.Add(1)) - 1; i < len(l.ahead); i = int(taken.Add(1)) - 1 {
 			line := &l.ahead[i]
-			line.item, line.err = l.read(plain, line.number, line.raw)
+			line.item, line.err = l.lineToItem(parser, line.number, line.raw)
 			line.raw = nil
 		}
 	}
 	var others sync.WaitGroup
 	for len(l.readers) < runtime.GOMAXPROCS(0) {
-		l.readers = append(l.readers, newPlainReader())
+		l.readers = append(l.readers, newFastParser())
 	}
 	for _, reader := range l.readers[1:] {
 		others.Go(func() { work(reader) })
@@ -138,21 +141,22 @@ func (l *Lines) readAhead() {
 	others.Wait()
 }
 
-// parse reads a line of JSON.
-func parse(plain *plainReader, raw []byte) (line, error) {
-	if read, sure := plain.read(raw); sure {
+// parseLine parses a line with the fast parser, falling back to encoding/json.
+func parseLine(parser *fastParser, raw []byte) (exportLine, error) {
+	if read, ok := parser.parse(raw); ok {
 		return read, nil
 	}
-	var read line
+	var read exportLine
 	decoder := json.NewDecoder(bytes.NewReader(raw))
 	decoder.UseNumber()
 	err := decoder.Decode(&read)
 	return read, err
 }
 
-func (l *Lines) read(plain *plainReader, number int, raw []byte) (Item, error) {
+// lineToItem turns one line into an item. A bad line becomes an item with a Problem; errors come from the store.
+func (l *ExportReader) lineToItem(parser *fastParser, number int, raw []byte) (Item, error) {
 	item := Item{Line: number}
-	read, err := parse(plain, raw)
+	read, err := parseLine(parser, raw)
 	if err != nil {
 		item.Problem = "The line is no record of an export of Holdfast."
 		return item, nil
@@ -162,9 +166,9 @@ func (l *Lines) read(plain *plainReader, number int, raw []byte) (Item, error) {
 		return item, nil
 	}
 	if read.Kind == kindFile {
-		return readFile(number, raw), nil
+		return parseFileLine(number, raw), nil
 	}
-	if slices.Contains(hidden, read.Kind) {
+	if slices.Contains(clusterKinds, read.Kind) {
 		item.Skip = "The record belongs to the cluster that it comes from."
 		return item, nil
 	}
@@ -173,7 +177,7 @@ func (l *Lines) read(plain *plainReader, number int, raw []byte) (Item, error) {
 		item.Problem = "The line is of a kind that this Holdfast does not know: " + read.Kind + "."
 		return item, nil
 	}
-	item.Kind, item.Record, item.Steps, item.Fresh = read.Kind, read.ID, 1, true
+	item.Kind, item.Record, item.Steps, item.IsNew = read.Kind, read.ID, 1, true
 	if read.Space == record.Organisation && kind.Shared {
 		item.Space = record.Organisation
 	}
@@ -185,13 +189,13 @@ func (l *Lines) read(plain *plainReader, number int, raw []byte) (Item, error) {
 		item.Skip = "The record is here already."
 		return item, nil
 	}
-	if twin, here := l.twins[read.ID]; here {
-		return item, l.complete(&item, kind, &read, twin)
+	if equivalent, here := l.idMap[read.ID]; here {
+		return item, l.fillMissingFields(&item, kind, &read, equivalent)
 	}
 	if item.Mutations, err = read.mutations(kind); err != nil {
 		return Item{Line: number, Problem: "The line has a value that cannot be read: " + err.Error() + "."}, nil
 	}
-	l.twins.translate(item.Mutations)
+	l.idMap.translate(item.Mutations)
 	for _, value := range read.Values {
 		if title, ok := value.Value.(string); ok && value.Field == kind.Title {
 			item.Title = title

@@ -12,27 +12,27 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// living is a site that keeps what imports and people do, edit by edit.
-type living struct {
-	*tables
+// fakeSite applies the edits of imports and people to records in memory.
+type fakeSite struct {
+	*tableFixture
 	edits map[record.ID][]*record.Edit
 	now   clock.Stamp
 }
 
-func newLiving(t *testing.T) *living {
-	l := &living{tables: newTables(t, nil), edits: map[record.ID][]*record.Edit{}, now: clock.At(at(t, "2026-12-01 08:00"))}
+func newFakeSite(t *testing.T) *fakeSite {
+	l := &fakeSite{tableFixture: newTableFixture(t, nil), edits: map[record.ID][]*record.Edit{}, now: clock.At(at(t, "2026-12-01 08:00"))}
 	l.around.Views = l
 	return l
 }
 
-func (l *living) View(id record.ID) (*record.State, error) {
+func (l *fakeSite) View(id record.ID) (*record.State, error) {
 	if len(l.edits[id]) == 0 {
 		return nil, nil
 	}
 	return record.Fold(id, nil, l.edits[id]), nil
 }
 
-func (l *living) edit(mutations ...record.Mutation) {
+func (l *fakeSite) edit(mutations ...record.Mutation) {
 	l.now += clock.Stamp(1 << 30)
 	edit := &record.Edit{
 		Header: record.Header{ID: record.EditID{Incarnation: record.Incarnation{Number: 1}, Sequence: uint64(l.now)}, Time: l.now, Space: space},
@@ -42,8 +42,8 @@ func (l *living) edit(mutations ...record.Mutation) {
 	l.edits[id] = append(l.edits[id], edit)
 }
 
-// bring imports a table and tells what it did.
-func (l *living) bring(t *testing.T, table string) []exchange.Item {
+// importTable imports a table and returns its items.
+func (l *fakeSite) importTable(t *testing.T, table string) []exchange.Item {
 	t.Helper()
 	items, layout := l.read(t, table, exchange.TableMapping{})
 	if layout.Open() {
@@ -57,7 +57,7 @@ func (l *living) bring(t *testing.T, table string) []exchange.Item {
 	return items
 }
 
-func (l *living) shown(t *testing.T, id record.ID, field string) string {
+func (l *fakeSite) shown(t *testing.T, id record.ID, field string) string {
 	t.Helper()
 	state, err := l.View(id)
 	if err != nil {
@@ -75,13 +75,13 @@ const (
 )
 
 func TestAListThatIsImportedAgainBringsWhatChanged(t *testing.T) {
-	l := newLiving(t)
-	first := l.bring(t, listBefore)
+	l := newFakeSite(t)
+	first := l.importTable(t, listBefore)
 	vpn := first[2]
-	if vpn.Title != "VPN drops" || !vpn.Fresh {
+	if vpn.Title != "VPN drops" || !vpn.IsNew {
 		t.Fatalf("the third item is %+v", vpn)
 	}
-	for _, item := range l.bring(t, listBefore) {
+	for _, item := range l.importTable(t, listBefore) {
 		if item.Skip == "" {
 			t.Errorf("the same list changes %s: %+v", item.Title, item.Mutations)
 		}
@@ -89,7 +89,7 @@ func TestAListThatIsImportedAgainBringsWhatChanged(t *testing.T) {
 	later := strings.Replace(listBefore, "7,VPN drops,Open,Ben Low,Network,vpn,2026-05-01 09:00,2026-05-01 09:00,,Lyon,",
 		"7,VPN drops every hour,Resolved,No Agent,Network,vpn;home,2026-05-01 09:00,2026-05-03 12:00,2026-05-03 12:00,Lyon,", 1)
 	var changed []string
-	for _, item := range l.bring(t, later) {
+	for _, item := range l.importTable(t, later) {
 		if item.Skip == "" {
 			changed = append(changed, item.Title)
 		}
@@ -115,7 +115,7 @@ func TestAListThatIsImportedAgainBringsWhatChanged(t *testing.T) {
 	}
 	again := strings.NewReplacer("VPN drops every hour", "VPN is back", "Resolved,No Agent", "Open,Ben Low", "05-03 12:00,2026-05-03 12:00", "05-04 07:00,").
 		Replace(later)
-	l.bring(t, again)
+	l.importTable(t, again)
 	if got := l.shown(t, vpn.Record, trait.FieldTitle) + "/" + l.shown(t, vpn.Record, trait.FieldStatus); got != "VPN is back/new" {
 		t.Errorf("after the third list the ticket is %s", got)
 	}
@@ -125,8 +125,8 @@ func TestAListThatIsImportedAgainBringsWhatChanged(t *testing.T) {
 }
 
 func TestWhatPeopleChangedStaysWhenAListComesAgain(t *testing.T) {
-	l := newLiving(t)
-	vpn := l.bring(t, listBefore)[2].Record
+	l := newFakeSite(t)
+	vpn := l.importTable(t, listBefore)[2].Record
 	state, _ := l.View(vpn)
 	l.edit(
 		record.Mutation{Op: record.OpSet, Record: vpn, Field: trait.FieldTitle, Value: record.Text("VPN of Ana"), Seen: state.SeenIn(trait.FieldTitle)},
@@ -148,7 +148,7 @@ func TestWhatPeopleChangedStaysWhenAListComesAgain(t *testing.T) {
 			Seen:   state.Fields[trait.FieldTags].Elements[0].Adds,
 		},
 	)
-	items := l.bring(
+	items := l.importTable(
 		t,
 		strings.Replace(
 			listBefore,
@@ -167,13 +167,13 @@ func TestWhatPeopleChangedStaysWhenAListComesAgain(t *testing.T) {
 }
 
 func TestTwoListsThatBeganOnOneDayAreTwoLists(t *testing.T) {
-	l := newLiving(t)
-	l.bring(t, "Nr;Titel;Datum\n1;Drucker;13.4.2026\n")
+	l := newFakeSite(t)
+	l.importTable(t, "Nr;Titel;Datum\n1;Drucker;13.4.2026\n")
 	for table, fresh := range map[string]bool{
 		"Nr;Titel;Datum\n1;Scanner im Keller;13.4.2026\n": true, "Nr;Titel;Datum\n1;Drucker, 2. Stock;13.4.2026\n": false,
 	} {
-		if items := l.bring(t, table); items[0].Fresh != fresh {
-			t.Errorf("%s is new: %v", items[0].Title, items[0].Fresh)
+		if items := l.importTable(t, table); items[0].IsNew != fresh {
+			t.Errorf("%s is new: %v", items[0].Title, items[0].IsNew)
 		}
 	}
 }
@@ -187,11 +187,11 @@ func at(t *testing.T, text string) time.Time {
 	return then
 }
 
-// A resolved ticket closes by itself after a while. The list that it came from still says that it is resolved, and that is no news.
+// A resolved ticket closes automatically after a while. Its source list still says resolved, which must not reopen it.
 func TestATicketThatClosedByItselfStaysClosed(t *testing.T) {
-	l := newLiving(t)
+	l := newFakeSite(t)
 	const list = "Ticket Number,Title,Status,Created,Resolved\nT-1,Mouse,Resolved,2026-04-01 08:00,2026-04-02 08:00\n"
-	id := l.bring(t, list)[0].Record
+	id := l.importTable(t, list)[0].Record
 	l.edit(
 		record.Mutation{
 			Op:     record.OpTransition,
@@ -203,7 +203,7 @@ func TestATicketThatClosedByItselfStaysClosed(t *testing.T) {
 		},
 	)
 	for range 2 {
-		if again := l.bring(t, list)[0]; again.Skip == "" || len(again.Kept) > 0 {
+		if again := l.importTable(t, list)[0]; again.Skip == "" || len(again.Kept) > 0 {
 			t.Fatalf("the same list changes %v, and keeps %v", again.Mutations, again.Kept)
 		}
 	}
@@ -212,7 +212,7 @@ func TestATicketThatClosedByItselfStaysClosed(t *testing.T) {
 	}
 }
 
-func (l *living) seen(t *testing.T, id record.ID, field string) []record.EditID {
+func (l *fakeSite) seen(t *testing.T, id record.ID, field string) []record.EditID {
 	t.Helper()
 	state, err := l.View(id)
 	if err != nil {

@@ -14,14 +14,14 @@ func TestATextThatLostCharactersIsKnown(t *testing.T) {
 		{"Great ??", "Great 👍", true},
 		{"Great ?", "Great 👍", true},
 		{"Preis 5 ?", "Preis 5 €", true},
-		{"Wi‑Fi weak in café", "Wi?Fi weak in café", false}, // the better one is news
+		{"Wi‑Fi weak in café", "Wi?Fi weak in café", false}, // the intact text is an update
 		{"Is it on?", "Is it on", false},
 		{"Is it on", "Is it on?", false},
 		{"café", "café", false},
 		{"Printer 2", "Printer 3", false},
 		{"", "é", false},
 	} {
-		if got := isWorn(c.text, c.whole); got != c.worn {
+		if got := isLossyCopy(c.text, c.whole); got != c.worn {
 			t.Errorf("%q is taken for a worn %q: %v", c.text, c.whole, got)
 		}
 	}

@@ -5,25 +5,26 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// refusing turns what would not be taken into lines with a problem.
-type refusing struct {
+// validatingSource turns items that fail validation into problems.
+type validatingSource struct {
 	Source
 	reason  func(*Item) (string, error)
-	refused bool // the item before
+	refused bool // whether the previous item was rejected
 }
 
-// Refusing has the items of a source that reason tells something of be refused with it.
+// WithValidation wraps a source so that an item becomes a problem if reason returns a message for it. Its continuation items are
+// dropped.
 func Refusing(source Source, reason func(*Item) (string, error)) Source {
-	return &refusing{Source: source, reason: reason}
+	return &validatingSource{Source: source, reason: reason}
 }
 
-// Next gives the source's next item.
-func (r *refusing) Next() (Item, error) {
+// Next implements Source.
+func (r *validatingSource) Next() (Item, error) {
 	item, err := r.Source.Next()
-	for err == nil && item.Rest && r.refused {
+	for err == nil && item.Continuation && r.refused {
 		item, err = r.Source.Next()
 	}
-	if err != nil || item.Rest || item.Skip != "" || item.Problem != "" || item.Piece != nil {
+	if err != nil || item.Continuation || item.Skip != "" || item.Problem != "" || item.Chunk != nil {
 		return item, err
 	}
 	reason, err := r.reason(&item)
@@ -34,7 +35,7 @@ func (r *refusing) Next() (Item, error) {
 	return item, err
 }
 
-// Draft gives the edit that brings an item in, into space unless it belongs elsewhere.
+// Draft returns the edit that imports the item, in space unless the item names its own.
 func (i *Item) Draft(space record.Space, author record.ID) record.Draft {
 	if i.Space != "" {
 		space = i.Space

@@ -14,10 +14,10 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// export writes so many incidents as JSON Lines.
+// export writes count incidents as JSON Lines.
 func export(t *testing.T, count int) (lines string, ids []record.ID) {
 	t.Helper()
-	var p population
+	var p existingRecords
 	for n := range count {
 		ids = append(ids, p.add(ticket.Incident, fmt.Sprintf("Printer %05d", n), "number", fmt.Sprintf("INC-LYO-%05d", n)))
 	}
@@ -33,7 +33,7 @@ func TestLinesComeInTheirOrderEachRecordOnce(t *testing.T) {
 	lines := strings.SplitAfter(text, "\n")
 	lines[300] = "no record\n\n"
 	lines = append(lines, lines[10])
-	source := exchange.ReadLines(strings.NewReader(strings.Join(lines, "")), ticket.Kinds(), population{{ID: ids[20]}})
+	source := exchange.ReadLines(strings.NewReader(strings.Join(lines, "")), ticket.Kinds(), existingRecords{{ID: ids[20]}})
 	for n := range 701 {
 		item, err := source.Next()
 		if err != nil {
@@ -54,7 +54,7 @@ func TestLinesComeInTheirOrderEachRecordOnce(t *testing.T) {
 			if item.Skip == "" || item.Problem != "" {
 				t.Errorf("item %d, which is here already, is not skipped: %+v", n, item)
 			}
-		case item.Record != ids[n] || item.Skip != "" || !item.Fresh:
+		case item.Record != ids[n] || item.Skip != "" || !item.IsNew:
 			t.Fatalf("item %d is %+v, want the new record %s", n, item, ids[n])
 		}
 	}
@@ -63,19 +63,19 @@ func TestLinesComeInTheirOrderEachRecordOnce(t *testing.T) {
 	}
 }
 
-// failing stores what it is given until its time has come.
-type failing struct {
-	collected
+// failingAppender stores drafts for a while and then fails.
+type failingAppender struct {
+	recordingAppender
 	calls int
 	at    func(call int) error
 }
 
-func (f *failing) Append(ctx context.Context, drafts ...record.Draft) ([]record.EditID, error) {
+func (f *failingAppender) Append(ctx context.Context, drafts ...record.Draft) ([]record.EditID, error) {
 	f.calls++
 	if err := f.at(f.calls); err != nil {
 		return nil, err
 	}
-	return f.collected.Append(ctx, drafts...)
+	return f.recordingAppender.Append(ctx, drafts...)
 }
 
 func TestAnImportThatEndsEarlyCountsWhatIsStored(t *testing.T) {
@@ -100,8 +100,8 @@ func TestAnImportThatEndsEarlyCountsWhatIsStored(t *testing.T) {
 		if c.want == nil || errors.Is(c.want, full) {
 			own = t.Context()
 		}
-		store := failing{at: c.at}
-		source := exchange.ReadLines(strings.NewReader(text), ticket.Kinds(), nothingHere{})
+		store := failingAppender{at: c.at}
+		source := exchange.ReadLines(strings.NewReader(text), ticket.Kinds(), emptyViews{})
 		told := 0
 		summary, err := exchange.Run(own, source, &store, space, record.ID{}, func(done int) {
 			if told = done; done > len(store.drafts) {

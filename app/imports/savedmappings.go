@@ -1,0 +1,106 @@
+package imports
+
+import (
+	"encoding/json"
+	"errors"
+	"io/fs"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/goccy/go-yaml"
+
+	"holdfast/backend/core/diskfile"
+	"holdfast/backend/exchange"
+	"holdfast/backend/exchange/vocabulary"
+)
+
+// savedMappingsMax bounds the saved mappings; the least recently used is dropped first.
+const savedMappingsMax = 100
+
+// savedMapping is the mapping last used for tables with certain headings.
+type savedMapping struct {
+	Used    time.Time             `json:"used"`
+	Mapping exchange.TableMapping `json:"mapping"`
+	// KindChecked is false in mappings of releases that guessed the kind without asking.
+	KindChecked bool `json:"kindChecked,omitempty"`
+}
+
+// savedMappings holds this device's mappings by table headings, in one file.
+type savedMappings struct {
+	path       string
+	mu         sync.Mutex
+	byHeadings map[string]savedMapping
+}
+
+// loadMappings reads the file. A corrupt file is renamed and ignored, because mappings can be entered again.
+func loadMappings(path string) (*savedMappings, error) {
+	k := &savedMappings{path: path, byHeadings: map[string]savedMapping{}}
+	if path == "" {
+		return k, nil
+	}
+	raw, err := os.ReadFile(path)
+	if errors.Is(err, fs.ErrNotExist) {
+		return k, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	if err := json.Unmarshal(raw, &k.byHeadings); err != nil || k.byHeadings == nil {
+		k.byHeadings = map[string]savedMapping{}
+		return k, diskfile.Rename(path, path+".damaged")
+	}
+	return k, nil
+}
+
+// headingsKey returns a key that is the same for the same headings in any order and letter case.
+func headingsKey(headings []string) string {
+	plain := make([]string, 0, len(headings))
+	for _, heading := range headings {
+		plain = append(plain, vocabulary.Plain(heading))
+	}
+	slices.Sort(plain)
+	return strings.Join(slices.Compact(plain), "|")
+}
+
+func (k *savedMappings) find(headings []string) savedMapping {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	return k.byHeadings[headingsKey(headings)]
+}
+
+// save stores the mapping for the next table with these headings. Encoding, separator and sheet are detected anew for each file.
+func (k *savedMappings) save(headings []string, mapping exchange.TableMapping, now time.Time) error {
+	mapping.Encoding, mapping.Separator, mapping.Sheet = "", "", ""
+	mapping.Edited = "" // replacing what people entered is decided for each file
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	k.byHeadings[headingsKey(headings)] = savedMapping{Used: now, Mapping: mapping, KindChecked: true}
+	for len(k.byHeadings) > savedMappingsMax {
+		oldest := slices.MinFunc(slices.Collect(maps.Keys(k.byHeadings)), func(a, b string) int { return k.byHeadings[a].Used.Compare(k.byHeadings[b].Used) })
+		delete(k.byHeadings, oldest)
+	}
+	if k.path == "" {
+		return nil
+	}
+	raw, err := json.MarshalIndent(k.byHeadings, "", "  ")
+	if err != nil {
+		return err
+	}
+	return diskfile.Replace(k.path, raw, 0o600)
+}
+
+// saveMapping saves the mapping of a table that is about to be imported.
+func (x *Imports) saveMapping(s *source) error {
+	if s.view == nil {
+		return nil
+	}
+	var mapping exchange.TableMapping
+	if err := yaml.Unmarshal([]byte(s.mapping), &mapping); err != nil {
+		return err
+	}
+	return x.mappings.save(s.columns, mapping, x.config.Wall())
+}

@@ -1,0 +1,26 @@
+package exchange
+
+import (
+	"bufio"
+	"io"
+
+	"holdfast/backend/engine/record"
+)
+
+// exportProbeLines is how many lines RequireExport searches for an exported record.
+const exportProbeLines = 20
+
+// RequireExport returns an error for a JSON file that another program wrote, that is, one with no exported record in its first lines.
+// On success it rewinds the file.
+func OfExport(from io.ReadSeeker) error {
+	scanner := bufio.NewScanner(from)
+	scanner.Buffer(make([]byte, 64<<10), lineBytesMax)
+	plain := newFastParser()
+	for n := 0; n < exportProbeLines && scanner.Scan(); n++ {
+		if read, err := parseLine(plain, scanner.Bytes()); err == nil && read.Kind != "" && read.ID != (record.ID{}) {
+			_, err := from.Seek(0, io.SeekStart)
+			return err
+		}
+	}
+	return invalidFileError("This file is JSON, but no export of Holdfast. Have the other program save its list as CSV or XLSX, and import that.", scanner.Err())
+}

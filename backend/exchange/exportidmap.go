@@ -1,0 +1,122 @@
+package exchange
+
+import (
+	"bytes"
+	"slices"
+
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/ticket"
+)
+
+// idMap maps ids in an export to records that already exist under other ids, such as the site and the person that every new site starts
+// with, or people who work at both sites.
+type idMap map[record.ID]DirectoryEntry
+
+// mappedKinds are the kinds that other records refer to by id or that must not be duplicated. An export begins with them.
+var mappedKinds = []string{identity.Person, identity.Team, identity.Site, identity.Location, ticket.Category}
+
+// mayBeMapped is a cheap test for a line of one of mappedKinds, which saves parsing most lines.
+func mayBeMapped(raw []byte) bool {
+	return slices.ContainsFunc(mappedKinds, func(kind string) bool { return bytes.Contains(raw, []byte(`"kind":"`+kind+`"`)) })
+}
+
+// findEquivalent returns the one existing record that a line also describes. People are distinguished by login and address where both
+// sides have one. An ambiguous name matches nothing.
+func findEquivalent(here *Directory, read *exportLine) (DirectoryEntry, bool) {
+	text := func(field string) string {
+		for _, value := range read.Values {
+			if given, ok := value.Value.(string); ok && value.Field == field {
+				return given
+			}
+		}
+		return ""
+	}
+	switch read.Kind {
+	case identity.Site:
+		return onlyMatch(here.Match(read.Kind, text(identity.FieldCode)))
+	case identity.Person:
+		return onlyMatch(here.Person(text(identity.FieldTitle), text(identity.FieldEmail), text(identity.FieldLogin)))
+	}
+	return onlyMatch(here.Match(read.Kind, text(identity.FieldTitle)))
+}
+
+// fillMissingFields turns the item into an update that gives the equivalent existing record the values it lacks, such as an address, a
+// login or a telephone number.
+func (l *ExportReader) fillMissingFields(item *Item, kind *record.Kind, read *exportLine, equivalent DirectoryEntry) error {
+	here, err := l.views.View(equivalent.ID)
+	if err != nil || here == nil {
+		return err
+	}
+	mutations, err := read.mutations(kind)
+	if err != nil {
+		return nil // an unreadable line adds nothing
+	}
+	item.Record, item.Space, item.Title, item.IsNew = equivalent.ID, here.Space, equivalent.Title, false
+	for _, m := range mutations {
+		if fillsUnsetField(here, &m) {
+			item.Mutations = append(item.Mutations, record.Mutation{Op: m.Op, Record: equivalent.ID, Field: m.Field, Value: l.idMap.translateValue(m.Value)})
+		}
+	}
+	if len(item.Mutations) == 0 {
+		item.Skip = "The " + read.Kind + " is here already."
+	}
+	return nil
+}
+
+// fillsUnsetField reports whether a mutation sets a field that the record never had. The active flag is excluded, because a person
+// without it counts as active.
+func fillsUnsetField(here *record.State, m *record.Mutation) bool {
+	return (m.Op == record.OpSet || m.Op == record.OpText) && len(m.Value) > 0 && len(here.Fields[m.Field].Values) == 0 && m.Field != identity.FieldActive
+}
+
+func onlyMatch(known []DirectoryEntry) (DirectoryEntry, bool) {
+	if len(known) != 1 {
+		return DirectoryEntry{}, false
+	}
+	return known[0], true
+}
+
+// add maps the line's id to its equivalent existing record, if any. If two lines match the same record, the first wins.
+func (t idMap) add(here *Directory, read *exportLine) {
+	known, found := findEquivalent(here, read)
+	if !found || known.ID == read.ID {
+		return
+	}
+	for _, other := range t {
+		if other.ID == known.ID {
+			return
+		}
+	}
+	t[read.ID] = known
+}
+
+// translate replaces the export's ids in the mutations with those of the existing records.
+func (t idMap) translate(mutations []record.Mutation) {
+	if len(t) == 0 {
+		return
+	}
+	for i := range mutations {
+		m := &mutations[i]
+		if known, is := t[m.By]; is {
+			m.By = known.ID
+		}
+		m.Value = t.translateValue(m.Value)
+	}
+}
+
+func (t idMap) translateValue(value record.Value) record.Value {
+	if known, is := t[value.AsRef()]; is {
+		return record.Ref(known.ID)
+	}
+	named, changed := value.AsNamed(), false
+	for name, part := range named {
+		if known, is := t[part.AsRef()]; is {
+			named[name], changed = record.Ref(known.ID), true
+		}
+	}
+	if changed {
+		return record.Named(named)
+	}
+	return value
+}

@@ -1,0 +1,63 @@
+package exchange
+
+import (
+	"github.com/google/uuid"
+
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+)
+
+// itemQueue holds the items that a source is about to return. Records that an item refers to by name are queued before it, once each.
+type itemQueue struct {
+	space  record.Space
+	views  Views
+	queue  []Item
+	queued map[record.ID]bool // referenced records that were already queued
+}
+
+func newItemQueue(space record.Space, views Views) itemQueue {
+	return itemQueue{space: space, views: views, queued: map[record.ID]bool{}}
+}
+
+// reject queues a line that cannot be imported.
+func (n *itemQueue) reject(line int, reason string) {
+	n.queue = append(n.queue, Item{Line: line, Problem: reason})
+}
+
+// deriveID returns a deterministic id for a name in the source, so that importing again finds the same record.
+func (n *itemQueue) deriveID(kind, name string) record.ID {
+	return uuid.NewSHA1(uuid.NameSpaceURL, []byte("holdfast:import:"+string(n.space)+":"+kind+":"+name))
+}
+
+// ensureRecord queues the record for a name unless it was queued before, and returns its id.
+func (n *itemQueue) ensureRecord(kind, name string, line int) (record.ID, error) {
+	return n.ensureRecordWithKey(kind, name, name, "", line)
+}
+
+// ensureRecordWithKey is ensureRecord for a record that is identified by more than its name, such as a person with an e-mail address.
+func (n *itemQueue) ensureRecordWithKey(kind, personKey, name, address string, line int) (record.ID, error) {
+	id := n.deriveID(kind, personKey)
+	if n.queued[id] {
+		return id, nil
+	}
+	n.queued[id] = true
+	existing, err := n.views.View(id)
+	if err != nil {
+		return id, err
+	}
+	item := Item{Line: line, Kind: kind, Record: id, Title: name, IsNew: true, Along: true, Mutations: []record.Mutation{
+		{Op: record.OpCreate, Record: id, Kind: kind},
+		{Op: record.OpSet, Record: id, Field: identity.FieldTitle, Value: record.Text(name)},
+	}}
+	if kind == identity.Person || kind == identity.Team {
+		item.Mutations = append(item.Mutations, record.Mutation{Op: record.OpSet, Record: id, Field: identity.FieldSite, Value: record.Text(n.space.Site())})
+	}
+	if address != "" {
+		item.Mutations = append(item.Mutations, record.Mutation{Op: record.OpSet, Record: id, Field: identity.FieldEmail, Value: record.Text(address)})
+	}
+	if existing != nil {
+		item.Skip, item.IsNew = "The "+kind+" is here already.", false
+	}
+	n.queue = append(n.queue, item)
+	return id, nil
+}

@@ -1,0 +1,37 @@
+package exchange
+
+import (
+	"slices"
+	"strings"
+
+	"holdfast/backend/engine/record"
+)
+
+// missingFieldSource notes which required fields each new record lacks.
+type missingFieldSource struct {
+	Source
+	kinds          record.Catalogue
+	requiredFields func(kind string) []string
+}
+
+// WithMissingFields wraps a source so that each new record lists the required fields that it lacks. Such records are still imported,
+// because a file can only hold what its source system knew.
+func Lacking(source Source, kinds record.Catalogue, asked func(kind string) []string) Source {
+	return &missingFieldSource{Source: source, kinds: kinds, requiredFields: asked}
+}
+
+// Next implements Source.
+func (l *missingFieldSource) Next() (Item, error) {
+	item, err := l.Source.Next()
+	kind, known := l.kinds.Kind(item.Kind)
+	if err != nil || !known || !item.IsNew || item.Skip != "" || item.Problem != "" {
+		return item, err
+	}
+	for _, name := range l.requiredFields(item.Kind) {
+		given := slices.ContainsFunc(item.Mutations, func(m record.Mutation) bool { return m.Field == name && len(m.Value) > 0 })
+		if field, ok := kind.Field(name); ok && !given {
+			item.MissingFields = append(item.MissingFields, strings.ToLower(field.Label))
+		}
+	}
+	return item, nil
+}

@@ -1,0 +1,254 @@
+package exchange
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/exchange/vocabulary"
+)
+
+func (t *Table) ambiguityMessage(column, cell, kind string, count int) string {
+	return fmt.Sprintf(
+		"The column %s says %q, which %d records of kind %s are called. Write a login, an e-mail address or a code that only one has.",
+		column,
+		cell,
+		count,
+		kind,
+	)
+}
+
+// resolve returns the id of the record that a cell names, queueing a new record if none exists. The zero id means nobody.
+func (t *Table) resolve(item *Item, field record.Definition, cell string) (id record.ID, problem string, err error) {
+	ref := parsePerson(cell)
+	if ref == (personRef{}) {
+		return record.ID{}, "", nil
+	}
+	if field.Target != identity.Person {
+		ref = personRef{name: cell}
+	}
+	target, known := t.kinds.Kind(field.Target)
+	if known && nameFields[field.Target] == nil {
+		if err := t.options.Here.IndexKind(target); err != nil {
+			return record.ID{}, "", err
+		}
+	}
+	found := t.options.Here.Match(field.Target, cell)
+	if len(found) == 0 && field.Target == identity.Person {
+		found = t.options.Here.Person(ref.name, ref.address, t.people.logins[ref])
+	}
+	if len(found) == 0 && field.Target == identity.Person && t.rowIDs[normaliseName(cell)] == (record.ID{}) {
+		if left := t.options.Here.archived.Person(ref.name, ref.address, t.people.logins[ref]); len(left) == 1 {
+			t.reportMatch(item, field.Target, cell, left[0])
+			return left[0].ID, "", nil // lists still name people who have left
+		}
+	}
+	switch len(found) {
+	case 0:
+		if row := t.rowIDs[normaliseName(cell)]; field.Target == t.kind.Name && row != (record.ID{}) {
+			return row, "", nil
+		}
+		if known && !isKnownByName(target) {
+			return id, fmt.Sprintf(
+				"The column %s says %q, which is no %s here. Import those first, or write its number.",
+				t.headingOf(field.Name),
+				cell,
+				strings.ToLower(target.Label),
+			), nil
+		}
+		id, err = t.queueNewRecord(item, field.Target, ref, cell)
+		return id, "", err
+	case 1:
+		t.reportMatch(item, field.Target, cell, found[0])
+		return found[0].ID, "", t.updatePerson(found[0], ref, item.Line)
+	}
+	return id, t.ambiguityMessage(t.headingOf(field.Name), cell, field.Target, len(found)), nil
+}
+
+// updatePerson queues one update for an existing person with what the table adds: a missing address, or the full name of a person whose
+// title is only the login.
+func (t *Table) updatePerson(known DirectoryEntry, ref personRef, line int) error {
+	full := t.people.complete(ref)
+	var updates []record.Mutation
+	if full.address != "" && known.Address == "" && len(t.people.addresses[normaliseName(ref.name)]) < 2 {
+		updates = append(updates, record.Mutation{Op: record.OpSet, Record: known.ID, Field: identity.FieldEmail, Value: record.Text(full.address)})
+	}
+	isLogin := known.Login != "" && normaliseName(known.Title) == normaliseName(known.Login)
+	if isLogin && strings.Contains(full.name, " ") {
+		updates = append(updates, record.Mutation{Op: record.OpSet, Record: known.ID, Field: identity.FieldTitle, Value: record.Text(full.name)})
+	}
+	if len(updates) == 0 || t.completed[known.ID] {
+		return nil
+	}
+	t.completed[known.ID] = true
+	existing, err := t.views.View(known.ID)
+	if err != nil || existing == nil || existing.Kind != identity.Person {
+		return err
+	}
+	updates = slices.DeleteFunc(updates, func(m record.Mutation) bool { return m.Field != identity.FieldTitle && !fillsUnsetField(existing, &m) })
+	for i := range updates {
+		updates[i].Seen = existing.SeenIn(updates[i].Field)
+	}
+	if len(updates) > 0 {
+		t.queue = append(
+			t.queue,
+			Item{Line: line, Kind: identity.Person, Space: existing.Space, Record: known.ID, Title: known.Title, Along: true, Mutations: updates},
+		)
+	}
+	return nil
+}
+
+// reportMatch notes in the item which record a name was resolved to, once for each name.
+func (t *Table) reportMatch(item *Item, kind, cell string, known DirectoryEntry) {
+	a := nameKey{kind, normaliseName(cell)}
+	if t.matched[a] {
+		return
+	}
+	t.matched[a] = true
+	item.Matches = append(item.Matches, Match{Line: item.Line, Kind: kind, Name: cell, DirectoryEntry: known})
+}
+
+// queueNewRecord queues a record for a name that does not exist yet, and returns its id.
+func (t *Table) queueNewRecord(item *Item, kind string, who personRef, cell string) (record.ID, error) {
+	if kind != identity.Person {
+		return t.ensureRecord(kind, t.firstSpelling(kind, who.name), item.Line)
+	}
+	login := t.people.logins[who]
+	who = t.people.complete(who)
+	identity := who.name
+	if len(t.people.addresses[normaliseName(who.name)]) > 1 && who.address != "" {
+		identity += " <" + who.address + ">"
+	}
+	id, err := t.ensureRecordWithKey(kind, identity, who.name, who.address, item.Line)
+	if written := parsePerson(cell).name; written != "" && normaliseName(written) != normaliseName(who.name) {
+		t.reportMatch(item, kind, cell, DirectoryEntry{ID: id, Title: who.name})
+	}
+	t.setLogin(id, login)
+	return id, err
+}
+
+// peopleIndex holds the names, addresses and accounts that appear together anywhere in a table, so that a person named once with an
+// address and once without is the same person.
+type peopleIndex struct {
+	addresses map[string][]string // by name
+	names     map[string]string   // by address
+	spellings map[string]string   // the spelling with the most accents, by unaccented name
+	accounts  map[string]string   // names by account in the source tool
+	logins    map[personRef]string
+}
+
+func newPeopleIndex() peopleIndex {
+	return peopleIndex{addresses: map[string][]string{}, names: map[string]string{}, spellings: map[string]string{}, accounts: map[string]string{},
+		logins: map[personRef]string{}}
+}
+
+func (a *peopleIndex) add(who personRef) {
+	if who.name == "" || who.address == "" {
+		return
+	}
+	name := normaliseName(who.name)
+	if !slices.Contains(a.addresses[name], who.address) {
+		a.addresses[name] = append(a.addresses[name], who.address)
+	}
+	if a.names[who.address] == "" {
+		a.names[who.address] = who.name
+	}
+}
+
+// addSpelling remembers the spelling of a name if it has more accents than those seen so far.
+func (a *peopleIndex) addSpelling(name string) {
+	plain := normaliseName(stripAccents(name))
+	if known, seen := a.spellings[plain]; !seen || countAccents(name) > countAccents(known) {
+		a.spellings[plain] = name
+	}
+}
+
+func countAccents(name string) (count int) {
+	for _, r := range name {
+		if r >= utf8.RuneSelf && r != utf8.RuneError {
+			count++
+		}
+	}
+	return count
+}
+
+// bestSpelling returns the name with the accents that it has elsewhere in the table, unless that spelling belongs to someone with
+// another address.
+func (a *peopleIndex) bestSpelling(who personRef) string {
+	known := a.spellings[normaliseName(stripAccents(who.name))]
+	own, theirs := a.addresses[normaliseName(who.name)], a.addresses[normaliseName(known)]
+	if known == "" || len(own) > 0 && len(theirs) > 0 && !slices.Equal(own, theirs) {
+		return who.name
+	}
+	return known
+}
+
+// complete fills in a person's name, accents and address from the rest of the table.
+func (a *peopleIndex) complete(who personRef) personRef {
+	if who.name == "" {
+		who.name = a.names[who.address]
+	}
+	if who.name == "" {
+		who.name = who.address
+	}
+	own := a.addresses[normaliseName(who.name)]
+	if who.name = a.bestSpelling(who); who.address == "" && len(own) == 1 {
+		who.address = own[0]
+	}
+	if addresses := a.addresses[normaliseName(who.name)]; who.address == "" && len(addresses) == 1 {
+		who.address = addresses[0]
+	}
+	return who
+}
+
+// accountsIn returns a row's names by account. "Reporter Id" pairs with "Reporter", and the second "Watchers Id" with the second
+// "Watchers".
+func (t *Table) accountsIn(cells []string) map[string]string {
+	accounts := map[string]string{}
+	for i, heading := range t.Headings {
+		of, isAccount := strings.CutSuffix(vocabulary.Plain(heading), " id")
+		account := strings.TrimSpace(cells[i])
+		if !isAccount || account == "" {
+			continue
+		}
+		nth := countHeadings(t.Headings[:i], heading)
+		for j, name := range t.Headings {
+			if vocabulary.Plain(name) == of && countHeadings(t.Headings[:j], of) == nth && strings.TrimSpace(cells[j]) != "" {
+				accounts[account] = strings.TrimSpace(cells[j])
+			}
+		}
+	}
+	return accounts
+}
+
+// jiraAccountID matches the account ids that Jira writes where it has no name.
+var jiraAccountID = regexp.MustCompile(`^(\w+:[\w-]+|[0-9a-f]{24})$`)
+
+// reportMissingName notes on a queued new person that the table has only an account id instead of a name.
+func (t *Table) reportMissingName(id record.ID, name string) {
+	for i := range t.queue {
+		if item := &t.queue[i]; item.Record == id && item.IsNew && jiraAccountID.MatchString(name) {
+			item.MissingFields = append(item.MissingFields, "a name, as the table tells no more than the account "+name)
+		}
+	}
+}
+
+func countHeadings(headings []string, wanted string) int {
+	n := 0
+	for _, heading := range headings {
+		if vocabulary.Plain(heading) == vocabulary.Plain(wanted) {
+			n++
+		}
+	}
+	return n
+}
+
+// nameOfAccount returns the name for an account from this row, else from other rows, else the account itself.
+func (t *Table) nameOfAccount(cells []string, account string) string {
+	return cmp.Or(t.accountsIn(cells)[account], t.people.accounts[account], account)
+}

@@ -1,0 +1,103 @@
+package exchange
+
+import (
+	"cmp"
+	"slices"
+
+	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/asset"
+)
+
+// programsPerEdit bounds the programs added or removed in one edit; a Linux computer has thousands.
+const programsPerEdit = 2000
+
+// softwareSource updates the installed software of the first device of a source.
+type softwareSource struct {
+	Source
+	programs []string
+	views    Views
+	history  func(record.ID) ([]record.Change, error)
+	rest     []Item // continuation items of the device
+}
+
+// WithPrograms wraps a source so that its first device gains the listed programs and loses previously imported ones that are no longer
+// listed. Programs that a person added or removed are left alone, and a manual removal is reported. programs must be sorted; if it is
+// empty, nothing changes.
+func WithPrograms(source Source, programs []string, views Views, history func(record.ID) ([]record.Change, error)) Source {
+	return &softwareSource{Source: source, programs: programs, views: views, history: history}
+}
+
+// Next implements Source.
+func (s *softwareSource) Next() (Item, error) {
+	if len(s.rest) > 0 {
+		item := s.rest[0]
+		s.rest = s.rest[1:]
+		return item, nil
+	}
+	item, err := s.Source.Next()
+	if err != nil || item.Along || len(s.programs) == 0 {
+		return item, err
+	}
+	programs := s.programs
+	s.programs = nil
+	if item.Problem != "" {
+		return item, nil
+	}
+	changes, err := s.softwareMutations(&item, programs)
+	if err != nil || len(changes) == 0 {
+		return item, err
+	}
+	first := min(len(changes), programsPerEdit)
+	item.Skip = ""
+	item.Mutations = append(item.Mutations, changes[:first]...)
+	for part := range slices.Chunk(changes[first:], programsPerEdit) {
+		s.rest = append(s.rest, Item{Line: item.Line, Title: item.Title, Kind: item.Kind, Space: item.Space, Record: item.Record, Mutations: part, Along: true, Continuation: true})
+	}
+	return item, nil
+}
+
+// softwareMutations returns the additions and removals for the device, and notes them as differences in the item.
+func (s *softwareSource) softwareMutations(item *Item, programs []string) ([]record.Mutation, error) {
+	existing, err := s.views.View(item.Record)
+	if err != nil {
+		return nil, err
+	}
+	byHand, listed := map[string]bool{}, map[string]bool{}
+	var changes []record.Mutation
+	if existing != nil {
+		item.Space = existing.Space
+		rows, err := s.history(existing.ID)
+		if err != nil {
+			return nil, err
+		}
+		for _, row := range rows {
+			if row.Field == asset.FieldSoftware {
+				byHand[cmp.Or(row.To.AsText(), row.From.AsText())] = row.Action != Action
+			}
+		}
+		for _, element := range existing.Fields[asset.FieldSoftware].Elements {
+			program := element.Value.AsText()
+			listed[program] = true
+			if _, installed := slices.BinarySearch(programs, program); !installed && !byHand[program] {
+				gone := record.Mutation{Op: record.OpRemove, Record: existing.ID, Field: asset.FieldSoftware, Value: element.Value}
+				existing.Complete(&gone)
+				changes = append(changes, gone)
+				item.addDifference(asset.FieldSoftware, element.Value, nil, false)
+			}
+		}
+	}
+	for _, program := range programs {
+		switch {
+		case listed[program]:
+		case byHand[program]:
+			item.addKept("installed software")
+			item.addDifference(asset.FieldSoftware, nil, record.Text(program), true)
+		default:
+			if existing != nil {
+				item.addDifference(asset.FieldSoftware, nil, record.Text(program), false)
+			}
+			changes = append(changes, record.Mutation{Op: record.OpAdd, Record: item.Record, Field: asset.FieldSoftware, Value: record.Text(program)})
+		}
+	}
+	return changes, nil
+}

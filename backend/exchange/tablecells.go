@@ -1,0 +1,49 @@
+package exchange
+
+import (
+	"html"
+	"regexp"
+	"slices"
+
+	"holdfast/backend/engine/record"
+	"holdfast/backend/exchange/markup"
+	"holdfast/backend/format/tabular"
+)
+
+// htmlEntity matches an HTML character reference. Some tools export text as they show it on a web page.
+var htmlEntity = regexp.MustCompile(`&(?:#\d{1,6}|#x[0-9a-fA-F]{1,5}|[a-zA-Z]{2,8});`)
+
+// isFormulaError reports whether a cell holds a spreadsheet error value, which is treated as empty.
+func isFormulaError(cell string) bool {
+	switch cell {
+	case "#DIV/0!", "#N/A", "#NAME?", "#NULL!", "#NUM!", "#REF!", "#VALUE!", "#NV", "#WERT!", "#BEZUG!":
+		return true
+	}
+	return false
+}
+
+// nextRow returns the next row with formula errors removed and HTML stripped from short values. Long texts may be whole web pages and
+// are converted later.
+func (t *Table) nextRow() (tabular.Row, error) {
+	row, err := t.rows.Next()
+	t.warnings = nil
+	for i, cell := range row.Cells {
+		if isFormulaError(cell) {
+			if t.targets[i] != "" {
+				t.warn(WarnUnreadable, i, cell)
+			}
+			row.Cells[i] = ""
+			continue
+		}
+		field, _ := t.kind.Field(t.targets[i])
+		if field.Type == record.TypeMarkdown || slices.Contains(commentFields, t.targets[i]) {
+			continue
+		}
+		row.Cells[i] = markup.PlainLine(cell)
+		if htmlEntity.MatchString(row.Cells[i]) {
+			row.Cells[i] = htmlEntity.ReplaceAllStringFunc(row.Cells[i], html.UnescapeString)
+		}
+	}
+	t.separateCheckout(row.Cells)
+	return row, err
+}

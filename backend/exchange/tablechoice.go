@@ -1,0 +1,108 @@
+package exchange
+
+import (
+	"strings"
+
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/exchange/vocabulary"
+	"holdfast/backend/itsm/ticket"
+)
+
+// choiceResult is the cached result of choiceKey.
+type choiceResult struct {
+	key   string
+	known bool
+}
+
+// choiceWord is a word in a choice field of a kind.
+type choiceWord struct {
+	kind        *record.Kind
+	field, word string
+}
+
+// choiceCacheMax bounds the cached words. Most tables repeat a few.
+const choiceCacheMax = 10_000
+
+// choiceKey returns the key that a word stands for in a choice field. It tries the user's mapping, the configuration and then the
+// vocabulary of other tools; known is false if none has the word.
+func (t *Table) choiceKey(field, word string) (key string, known bool) {
+	of := choiceWord{t.kind, field, word}
+	found, cached := t.choiceCache[of]
+	if !cached {
+		found.key, found.known = t.lookUpChoiceKey(field, word)
+		if len(t.choiceCache) < choiceCacheMax {
+			t.choiceCache[of] = found
+		}
+	}
+	return found.key, found.known
+}
+
+// choiceKeyForKind is choiceKey for a kind other than the current one.
+func (t *Table) choiceKeyForKind(kind *record.Kind, field, word string) (key string, known bool) {
+	defer func(of *record.Kind) { t.kind = of }(t.kind)
+	t.kind = kind
+	return t.choiceKey(field, word)
+}
+
+func (t *Table) lookUpChoiceKey(field, word string) (key string, known bool) {
+	for mapped, key := range t.Mapping.Words[field] {
+		if vocabulary.Plain(mapped) == vocabulary.Plain(word) {
+			return t.equivalentState(field, key), true
+		}
+	}
+	if field == vocabulary.TicketKind {
+		key := vocabulary.KindOfTicket(t.Tool, word)
+		return key, key != "" || isBlank(word)
+	}
+	for _, spelled := range []string{word, vocabulary.WithoutRank(word)} {
+		if key := t.options.Choice(t.kind.Name, field, spelled); key != "" {
+			return key, true
+		}
+	}
+	if step := vocabulary.Rating(field, word); step != "" {
+		return t.choiceKey(field, step)
+	}
+	if whole, _, below := strings.Cut(word, categorySeparator); below && field == ticket.FieldCategory {
+		return t.choiceKey(field, whole)
+	}
+	for _, key := range vocabulary.Means(field, vocabulary.WithoutRank(word)) {
+		if t.options.Choice(t.kind.Name, field, key) != "" {
+			return key, true
+		}
+	}
+	return "", isBlank(word)
+}
+
+// categorySeparator separates a category from its subcategory in GLPI's exports.
+const categorySeparator = " > "
+
+// isBlank reports whether a cell is empty or holds a marker for no value, such as "n/a".
+func isBlank(cell string) bool {
+	switch strings.ToLower(strings.TrimSpace(cell)) {
+	case "", "-", "–", "—", "?", "n/a", "null", "(empty)", "(leer)", "0000-00-00 00:00:00":
+		return true
+	}
+	return false
+}
+
+// AcceptsUnknownWords reports whether a choice field takes words that the configuration lacks, as a site's own categories are.
+func Keeps(field string) bool { return field == ticket.FieldCategory || field == identity.FieldSite }
+
+// splitTags splits a cell into tags. Freshdesk quotes each tag.
+func splitTags(cell string, commas bool) []string {
+	var tags []string
+	separates := func(r rune) bool { return r == ';' || r == '\n' || r == ',' && commas }
+	if strings.HasPrefix(cell, `"`) {
+		for part := range strings.SplitSeq(strings.Trim(cell, `"`), `","`) {
+			tags = append(tags, strings.TrimSpace(part))
+		}
+		return tags
+	}
+	for _, part := range strings.FieldsFunc(cell, separates) {
+		if part = strings.TrimSpace(part); part != "" {
+			tags = append(tags, part)
+		}
+	}
+	return tags
+}

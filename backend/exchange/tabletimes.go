@@ -1,0 +1,117 @@
+package exchange
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/exchange/dates"
+	"holdfast/backend/exchange/vocabulary"
+)
+
+// rowTimes are the times in a ticket's life that its row states. Unknown times are zero.
+type rowTimes struct {
+	created, changed, resolved, closed time.Time
+	lastComment                        time.Time // the last reply or note
+}
+
+// parseAnyDate parses a date in the first date order that any column shows.
+func (t *Table) parseAnyDate(cell string) (time.Time, bool) {
+	for _, order := range t.dateOrders {
+		if order != dates.Unknown {
+			return dates.Read(cell, order, t.zone)
+		}
+	}
+	return dates.Read(cell, dates.Unknown, t.zone)
+}
+
+// parseRowTimes parses the times of a row, each in the date order of its column.
+func (t *Table) parseRowTimes(cells []string) (m rowTimes, problem string) {
+	places := map[string]*time.Time{
+		vocabulary.CreatedAt: &m.created, vocabulary.ChangedAt: &m.changed, trait.FieldResolvedAt: &m.resolved, trait.FieldClosedAt: &m.closed,
+	}
+	for i, target := range t.targets {
+		place := places[target]
+		if place == nil || !place.IsZero() || isBlank(cells[i]) {
+			continue
+		}
+		at, ok := dates.Read(cells[i], t.dateOrders[i], t.zone)
+		if !ok {
+			return m, invalidDateMessage(t.Headings[i], cells[i])
+		}
+		*place = at
+	}
+	if m.created.IsZero() {
+		m.created = m.earliest()
+	}
+	m.lastComment = t.lastCommentTime(cells)
+	return m, ""
+}
+
+// lastCommentTime returns the time of the row's latest dated comment, or zero.
+func (t *Table) lastCommentTime(cells []string) (last time.Time) {
+	for i, target := range t.targets {
+		if !slices.Contains(commentFields, target) {
+			continue
+		}
+		if at, ok := t.parseDate(i, parseComment(strings.TrimSpace(cells[i])).when); ok && at.After(last) {
+			last = at
+		}
+	}
+	return last
+}
+
+func invalidDateMessage(heading, cell string) string {
+	return fmt.Sprintf("The column %s says %q, which is no date. Write it as 2026-04-03 14:05.", heading, truncateSample(cell))
+}
+
+// earliest returns the earliest known time, by which the ticket must have existed.
+func (m *rowTimes) earliest() time.Time {
+	known := slices.DeleteFunc([]time.Time{m.created, m.changed, m.resolved, m.closed}, time.Time.IsZero)
+	if len(known) == 0 {
+		return time.Time{}
+	}
+	return slices.MinFunc(known, time.Time.Compare)
+}
+
+// completionTimes returns when a ticket in the given phase was resolved and closed, estimating from the other times where the row does
+// not say.
+func (m *rowTimes) completionTimes(phase string) (resolved, closed time.Time) {
+	last := m.changed
+	if last.IsZero() {
+		if last = m.created; m.lastComment.After(last) {
+			last = m.lastComment // people were still working on it
+		}
+	}
+	switch phase {
+	case "resolved":
+		resolved = firstNonZeroTime(m.resolved, m.closed, last)
+	case "closed":
+		closed = firstNonZeroTime(m.closed, m.resolved, last)
+		resolved = m.resolved
+	}
+	if resolved.After(closed) && !closed.IsZero() {
+		resolved = closed
+	}
+	return resolved, closed
+}
+
+func firstNonZeroTime(moments ...time.Time) time.Time {
+	for _, moment := range moments {
+		if !moment.IsZero() {
+			return moment
+		}
+	}
+	return time.Time{}
+}
+
+// stampOrZero returns the stamp of a time. The zero time returns 0, so that the edit's own time applies.
+func stampOrZero(at time.Time) clock.Stamp {
+	if at.IsZero() {
+		return 0
+	}
+	return stamp(at)
+}

@@ -1,0 +1,232 @@
+package exchange
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/record/textmerge"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/exchange/vocabulary"
+	"holdfast/backend/service/sla"
+)
+
+// recordUpdate updates an existing record from its row. Imported values follow the source, while local edits are kept and reported.
+type recordUpdate struct {
+	*Table
+	existing    *record.State
+	importTimes []clock.Stamp     // the times that identify values as imported
+	on          clock.Stamp       // the time of this update's mutations
+	previous    map[string]string // see previousChecksums
+}
+
+// factUpdates is the source fact that lists the source's modification times of the updates imported so far.
+const factUpdates = "updates"
+
+func (t *Table) newUpdate(here *record.State, m *rowTimes) *recordUpdate {
+	r := &recordUpdate{Table: t, existing: here, importTimes: []clock.Stamp{here.Created.When()}, on: stampOrZero(m.changed)}
+	for at := range strings.FieldsSeq(here.Shown(trait.FieldSource).AsNamed()[factUpdates].AsText()) {
+		if then, err := parseTime(at); err == nil {
+			r.importTimes = append(r.importTimes, stamp(then))
+		}
+	}
+	if r.on == 0 {
+		r.on = here.Created.When()
+	}
+	if t.hasSeveralSources() {
+		r.previous = t.previousChecksums(here)
+		r.on = max(stampOrZero(t.options.Now), here.Changed.At+1) // the tool's own date may be earlier than an update from another tool
+	}
+	return r
+}
+
+// apply reduces the row's mutations to those that change the record. It then calls complete to add the mutations that follow from them.
+func (r *recordUpdate) apply(item *Item, cells []string, complete func()) {
+	all := slices.Concat(item.Mutations, r.clearEmptyCells(cells), r.clearPlaceholders(cells))
+	item.Mutations, item.IsNew = nil, false
+	var facts record.Mutation
+	for _, m := range all {
+		if m.Field == trait.FieldSource {
+			facts = m
+			continue
+		}
+		if changes, kept := r.prepareMutation(&m); changes {
+			if r.hasSeveralSources() && m.Op != record.OpAppend {
+				m.On = r.on
+			}
+			item.Mutations = append(item.Mutations, m)
+		} else if kept {
+			r.keepLocalValue(item, m.Field, m.Value)
+		}
+	}
+	complete()
+	item.Mutations = append(item.Mutations, r.markReportedAfterRetirement()...)
+	switch {
+	case len(item.Mutations) > 0 && len(facts.Value) > 0:
+		item.Mutations = append(item.Mutations, r.withUpdateTime(facts))
+	case len(item.Mutations) > 0:
+	case len(item.Kept) > 0:
+		item.Skip = "The record is here already. What differs was changed here, and stays."
+	default:
+		item.Skip = "The record is here already."
+	}
+	if item.Skip != "" && r.hasSeveralSources() && !facts.Value.Equal(r.existing.Shown(trait.FieldSource)) {
+		item.Mutations, item.FactsOnly = []record.Mutation{r.withUpdateTime(facts)}, true
+	}
+}
+
+// labelOf returns a field's label in lower case, for use within a sentence.
+func (t *Table) labelOf(name string) string {
+	field, _ := t.kind.Field(name)
+	return strings.ToLower(field.Label)
+}
+
+func (i *Item) addKept(field string) {
+	if !slices.Contains(i.Kept, field) {
+		i.Kept = append(i.Kept, field)
+	}
+}
+
+// withUpdateTime returns the source facts mutation with the time of this update added to factUpdates.
+func (r *recordUpdate) withUpdateTime(facts record.Mutation) record.Mutation {
+	named := facts.Value.AsNamed()
+	times := strings.Fields(r.existing.Shown(trait.FieldSource).AsNamed()[factUpdates].AsText())
+	if at := r.on.Time().Format(timeLayout); !r.hasSeveralSources() && !slices.Contains(times, at) && r.on != r.existing.Created.When() {
+		times = append(times, at)
+	}
+	if len(times) > 0 {
+		named[factUpdates] = record.Text(strings.Join(times, " "))
+	}
+	facts.Value, facts.On, facts.Seen = record.Named(named), r.on, r.existing.SeenIn(facts.Field)
+	return facts
+}
+
+// prepareMutation reports whether a mutation changes the record, and otherwise whether a differing local edit is kept. It fills in the
+// merge metadata of a mutation that applies.
+func (r *recordUpdate) prepareMutation(m *record.Mutation) (changes, kept bool) {
+	field := r.existing.Fields[m.Field]
+	switch m.Op {
+	case record.OpSet, record.OpText, record.OpTransition:
+		shown := r.existing.Shown(m.Field)
+		if sameText(shown, m.Value) || r.isSameMinute(m, shown) || isLossyCopy(m.Value.AsText(), shown.AsText()) ||
+			m.Field == trait.FieldPriority && r.derivesPriority() {
+			return false, false
+		}
+		if !r.mayReplace(m.Field) {
+			return false, true
+		}
+		definition, _ := r.kind.Field(m.Field)
+		overrides := r.replacesEdits() || len(m.Value) == 0 && r.isPlaceholder(definition, shown.AsText())
+		if r.previous != nil && !overrides && r.previous[m.Field] == checksum(m.Value) {
+			return false, false // this source has not changed the value, and another source has since
+		}
+		m.Seen = field.Seen()
+		switch m.Op {
+		case record.OpTransition:
+			m.From = shown.AsText()
+		case record.OpText:
+			m.Base = shown
+		}
+		if m.On == 0 || !isTransitionField(m.Field) {
+			m.On = r.on
+		}
+		return true, false
+	case record.OpAdd:
+		is := func(e record.Element) bool { return e.Value.Equal(m.Value) }
+		if slices.ContainsFunc(field.Elements, is) {
+			return false, false
+		}
+		m.On = r.on
+		return len(field.Replaced) == 0, len(field.Replaced) > 0 // someone removed members
+	case record.OpAppend:
+		isSameItem := func(i record.Item) bool {
+			return i.ID == m.Item || m.Field != trait.FieldPhases && sameComment(i.Value.AsNamed()[trait.ItemText], m.Value.AsNamed()[trait.ItemText])
+		}
+		if m.Field != trait.FieldPhases && (m.On == r.existing.Created.When() || r.hasSeveralSources() && m.On < r.existing.Created.When()) {
+			m.On = r.on // the source does not date the comment
+		}
+		return !slices.ContainsFunc(field.Items, isSameItem), false
+	}
+	return false, false
+}
+
+// isSameMinute reports whether the stored and the imported time are equal apart from seconds, which tables omit.
+func (r *recordUpdate) isSameMinute(m *record.Mutation, shown record.Value) bool {
+	field, _ := r.kind.Field(m.Field)
+	here, there := shown.AsInstant().Time(), m.Value.AsInstant().Time()
+	if field.Day { // the same date may have been written in another zone
+		here, there = sla.DateMeant(here, time.UTC).Midnight(time.UTC), sla.DateMeant(there, time.UTC).Midnight(time.UTC)
+	}
+	return field.Type == record.TypeInstant && len(shown) > 0 && len(m.Value) > 0 && here.Truncate(time.Minute).Equal(there.Truncate(time.Minute))
+}
+
+// sameText reports whether two values differ at most in line endings and surrounding white space, which table cells do not keep.
+func sameText(a, b record.Value) bool {
+	written := func(text record.Value) string { return strings.TrimSpace(textmerge.Normalise(text.AsText())) }
+	return a.Equal(b) || a.AsText() != "" && written(a) == written(b)
+}
+
+// sameComment reports whether two texts are the same comment, allowing for characters lost in a code page conversion.
+func sameComment(a, b record.Value) bool {
+	return sameText(a, b) || isLossyCopy(a.AsText(), b.AsText()) || isLossyCopy(b.AsText(), a.AsText())
+}
+
+// derivesPriority reports whether the ticket's priority follows from other fields.
+func (r *recordUpdate) derivesPriority() bool {
+	return len(r.existing.Shown(trait.FieldImpact)) > 0 && len(r.existing.Shown(trait.FieldUrgency)) > 0
+}
+
+// isTransitionField reports whether a field's values carry the time of a workflow transition.
+func isTransitionField(field string) bool {
+	return field == trait.FieldStatus || field == trait.FieldResolvedAt || field == trait.FieldClosedAt
+}
+
+// mayReplace reports whether the row may change a field.
+func (r *recordUpdate) mayReplace(name string) bool {
+	return r.replacesEdits() || r.isImportedValue(name)
+}
+
+// replacesEdits reports whether the user chose to let an update list overwrite manually entered values.
+func (r *recordUpdate) replacesEdits() bool { return r.Mapping.Edited == "replace" && r.isUpdateList() }
+
+// isImportedValue reports whether a field's current value came from an import and has not been edited since. A field that was never set
+// counts too.
+func (r *recordUpdate) isImportedValue(name string) bool {
+	field := r.existing.Fields[name]
+	switch len(field.Values) {
+	case 0:
+		return len(field.Replaced) == 0
+	case 1:
+		current := &field.Values[0]
+		if current.Edit == r.existing.Created.Edit && !isTransitionField(name) && r.wasCreatedManually() { // nobody chose the initial state
+			return false
+		}
+		return slices.Contains(r.importTimes, current.When()) || (isTransitionField(name) || r.hasSeveralSources()) && current.On != 0
+	}
+	return false // a conflict, which people must resolve
+}
+
+// clearEmptyCells returns mutations that empty the fields whose cells are now empty.
+func (r *recordUpdate) clearEmptyCells(cells []string) []record.Mutation {
+	var none []record.Mutation
+	if r.Mapping.Partial {
+		return nil
+	}
+	for _, name := range r.targets {
+		field, ok := r.kind.Field(name)
+		if !ok || field.Rule != record.RuleRegister || field.Required || isLifecycleTime(name) || name == trait.FieldPriority || len(r.existing.Shown(name)) == 0 {
+			continue
+		}
+		cell := r.cellOf(cells, name)
+		if name == trait.FieldCaller {
+			cell = r.requesterOf(cells).cellText()
+		}
+		saysNone := isBlank(cell) || field.Type == record.TypeRef && vocabulary.IsNobody(cell)
+		if saysNone && !r.isUnreadable(name) && !slices.ContainsFunc(none, func(m record.Mutation) bool { return m.Field == name }) {
+			none = append(none, record.Mutation{Op: record.OpSet, Record: r.existing.ID, Field: name})
+		}
+	}
+	return none
+}
