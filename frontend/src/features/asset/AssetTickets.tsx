@@ -7,27 +7,32 @@ import { StatusMark } from '@/ui/badges';
 import { Section } from '@/ui/page';
 import classes from './asset.module.css';
 
-const reports: readonly string[] = ['incident', 'request', 'problem'];
+const ticketKinds: readonly string[] = ['incident', 'request', 'problem'];
 
-/** What was reported about an asset, and what is behind it: the tickets and problems that it is linked with, open ones first. */
+/** Lists the incidents, requests and problems linked to an asset, open ones first. */
 export function Reported({ record }: SectionProps) {
   const t = useText();
   const { data } = useQuery(queries.links(record.id));
   if (data === undefined) return null;
-  const found = data.links.map((link) => link.record).filter((other) => reports.includes(other.kind));
-  const isOver = ({ statusPhase }: (typeof found)[number]) => statusPhase === 'closed' || statusPhase === 'resolved';
-  const lines = [...found.filter((one) => !isOver(one)), ...found.filter(isOver)];
+  const found = data.links.map((link) => link.record).filter((other) => ticketKinds.includes(other.kind));
+  const isFinished = ({ statusPhase }: (typeof found)[number]) =>
+    statusPhase === 'closed' || statusPhase === 'resolved';
+  const sorted = [...found.filter((ticket) => !isFinished(ticket)), ...found.filter(isFinished)];
   return (
-    <Section title={t.assets.tickets} hint={lines.length === 0 ? undefined : lines.length}>
-      {lines.length === 0 ? (
+    <Section title={t.assets.tickets} hint={sorted.length === 0 ? undefined : sorted.length}>
+      {sorted.length === 0 ? (
         <p className="faint">{t.assets.noTickets}</p>
       ) : (
         <ul className={classes.lines} aria-label={t.assets.tickets}>
-          {lines.map((one) => (
-            <li key={one.id}>
-              <span className="num muted">{numberOf(one)}</span>
-              <RecordLink record={one} className="ellipsis" />
-              <StatusMark status={one.status ?? ''} label={one.statusLabel ?? ''} phase={one.statusPhase ?? ''} />
+          {sorted.map((ticket) => (
+            <li key={ticket.id}>
+              <span className="num muted">{numberOf(ticket)}</span>
+              <RecordLink record={ticket} className="ellipsis" />
+              <StatusMark
+                status={ticket.status ?? ''}
+                label={ticket.statusLabel ?? ''}
+                phase={ticket.statusPhase ?? ''}
+              />
             </li>
           ))}
         </ul>

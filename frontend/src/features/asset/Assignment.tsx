@@ -5,9 +5,9 @@ import classes from './asset.module.css';
 import { MarkedLabels } from './Labels';
 import { MergeButton } from './MergeButton';
 
-/** Gives a device to somebody, takes it back, and prints its label; below, what was signed for it. */
+/** Offers to check a device out or in, merge it with a duplicate and print its label, and lists its handover receipts. */
 export function Hands({ record }: SectionProps) {
-  const field = (name: string) => record.fields.find((one) => one.name === name);
+  const field = (name: string) => record.fields.find((candidate) => candidate.name === name);
   const user = field('user');
   const holder = typeof user?.value === 'string' ? { id: user.value, title: user.display ?? '' } : null;
   const devices = [{ id: record.id, title: record.title }];

@@ -8,7 +8,7 @@ import { type Figure, Figures } from '@/entities/reports/MetricSummary';
 import { FigureTable } from '@/entities/reports/MetricTable';
 import { Section } from '@/ui/page';
 
-/** What an asset is still worth, and what each fiscal year writes off. Without a price it is nobody's question. */
+/** Shows an asset's book value and its depreciation per fiscal year. Renders nothing for an asset without a price. */
 export function Worth({ record }: SectionProps) {
   const t = useText();
   const language = useLanguage();
@@ -22,16 +22,16 @@ export function Worth({ record }: SectionProps) {
         <p className="muted">{c.worthLacks(data.lacking.map((name) => fieldLabel(t, name, name)).join(', '))}</p>
       </Section>
     );
-  const figures: Figure[] = [
+  const metrics: Figure[] = [
     { label: data.left === undefined ? c.worthOf : c.worthLeft, value: amount(data.value) },
     { label: c.price, value: amount(data.price), hint: c.writtenOver(data.months) },
   ];
-  if (data.soldFor !== undefined) figures.push({ label: c.soldFor, value: amount(data.soldFor) });
+  if (data.soldFor !== undefined) metrics.push({ label: c.soldFor, value: amount(data.soldFor) });
   if (data.gain !== undefined && data.gain !== 0)
-    figures.push({ label: data.gain > 0 ? c.gain : c.loss, value: amount(Math.abs(data.gain)), bad: data.gain < 0 });
+    metrics.push({ label: data.gain > 0 ? c.gain : c.loss, value: amount(Math.abs(data.gain)), bad: data.gain < 0 });
   return (
     <Section title={c.worth}>
-      <Figures figures={figures} />
+      <Figures figures={metrics} />
       <FigureTable
         label={c.worth}
         columns={[

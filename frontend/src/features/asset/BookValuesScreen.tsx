@@ -19,7 +19,7 @@ import { readerOf } from '@/records/pdf/readerLocale';
 import { Empty, Loaded } from '@/ui/states';
 import classes from './asset.module.css';
 
-/** From the list of assets to what they are worth. */
+/** Links from the asset list to the book value report. */
 export function ToValues() {
   const t = useText();
   return (
@@ -29,40 +29,40 @@ export function ToValues() {
   );
 }
 
-/** What all assets were worth in a fiscal year, by class and one by one, with sums. */
+/** Reports the book values of all assets in a fiscal year, by class and per asset, with totals. */
 export function ValuesScreen({ search, setSearch }: ScreenProps) {
   const t = useText();
   const language = useLanguage();
-  const asked = Number(search['year']);
-  const query = useQuery(queries.assetValues(Number.isInteger(asked) ? asked : 0));
+  const requestedYear = Number(search['year']);
+  const query = useQuery(queries.assetValues(Number.isInteger(requestedYear) ? requestedYear : 0));
   const kind = useKind('asset');
   const c = t.contracts;
   const headings = [c.number, c.name, t.fields.class, c.bought, c.price, c.before, c.writtenOff, c.after];
-  const shown = query.data;
-  const go = (years: number) => {
-    if (shown !== undefined) setSearch({ year: String(shown.begins + years) });
+  const report = query.data;
+  const shiftYear = (years: number) => {
+    if (report !== undefined) setSearch({ year: String(report.begins + years) });
   };
   return (
     <Page
       title={c.values}
       tools={
-        shown !== undefined && (
+        report !== undefined && (
           <div className={classes.year}>
             <ActionIcon
-              aria-label={`${c.year} ${String(shown.begins - 1)}`}
+              aria-label={`${c.year} ${String(report.begins - 1)}`}
               onClick={() => {
-                go(-1);
+                shiftYear(-1);
               }}
             >
               <IconChevronLeft size={16} stroke={1.5} />
             </ActionIcon>
             <span className="num">
-              {c.year} {shown.year}
+              {c.year} {report.year}
             </span>
             <ActionIcon
-              aria-label={`${c.year} ${String(shown.begins + 1)}`}
+              aria-label={`${c.year} ${String(report.begins + 1)}`}
               onClick={() => {
-                go(1);
+                shiftYear(1);
               }}
             >
               <IconChevronRight size={16} stroke={1.5} />
@@ -71,12 +71,12 @@ export function ValuesScreen({ search, setSearch }: ScreenProps) {
         )
       }
       actions={
-        shown !== undefined && (
+        report !== undefined && (
           <SaveFigures
-            title={`${c.values} ${shown.year}`}
+            title={`${c.values} ${report.year}`}
             address={(format) =>
               api.assetValuesExportUrl({
-                year: shown.begins,
+                year: report.begins,
                 format,
                 zone: siteZone(),
                 headings,
@@ -92,7 +92,7 @@ export function ValuesScreen({ search, setSearch }: ScreenProps) {
           list.total.count === 0 ? (
             <Empty icon={IconReportMoney} title={c.noValues} hint={c.noValuesHint} />
           ) : (
-            <Year list={list} />
+            <FiscalYearTables list={list} />
           )
         }
       </Loaded>
@@ -100,21 +100,21 @@ export function ValuesScreen({ search, setSearch }: ScreenProps) {
   );
 }
 
-function Year({ list }: { list: ValueList }) {
+function FiscalYearTables({ list }: { list: ValueList }) {
   const t = useText();
   const language = useLanguage();
   const c = t.contracts;
   const amount = (cents: number) => amountText(cents, language, list.currency);
   const amounts = (sum: Pick<ValueSum, 'price' | 'before' | 'writtenOff' | 'after'>) =>
     [sum.price, sum.before, sum.writtenOff, sum.after].map(amount);
-  const figures = [c.price, c.before, c.writtenOff, c.after].map((label) => ({ label, figure: true as const }));
+  const amountColumns = [c.price, c.before, c.writtenOff, c.after].map((label) => ({ label, figure: true as const }));
   const total = [c.total, list.total.count.toLocaleString(language), ...amounts(list.total)];
   return (
     <>
       <Section title={c.byClass}>
         <FigureTable
           label={c.byClass}
-          columns={[{ label: t.fields.class }, { label: c.count, figure: true }, ...figures]}
+          columns={[{ label: t.fields.class }, { label: c.count, figure: true }, ...amountColumns]}
           rows={[
             ...list.classes.map((sum) => ({
               key: sum.class,
@@ -130,7 +130,7 @@ function Year({ list }: { list: ValueList }) {
       >
         <FigureTable
           label={c.values}
-          columns={[{ label: c.number }, { label: c.name }, { label: c.bought }, ...figures]}
+          columns={[{ label: c.number }, { label: c.name }, { label: c.bought }, ...amountColumns]}
           rows={list.assets.map((line) => ({
             key: line.asset.id,
             cells: [

@@ -18,7 +18,7 @@ import { toastDone, useUndo } from '@/records/useUndo';
 import classes from './asset.module.css';
 import { MergeButton } from './MergeButton';
 
-/** The way from the list of assets to those that something is wrong with, where there are any. */
+/** Links from the asset list to the data quality screen. Renders nothing if no asset has an issue. */
 export function ToTidy() {
   const t = useText();
   const { data } = useQuery(queries.assetIssues());
@@ -30,9 +30,9 @@ export function ToTidy() {
   );
 }
 
-const kinds = ['duplicate', 'retired', 'left', 'warranty'] as const;
+const issueTypes = ['duplicate', 'retired', 'left', 'warranty'] as const;
 
-/** What is wrong with assets, each with what puts it right. */
+/** Lists the data quality issues of assets by type, each with a button that fixes it. */
 export function TidyScreen() {
   const t = useText();
   const query = useQuery(queries.assetIssues());
@@ -43,19 +43,19 @@ export function TidyScreen() {
           found.length === 0 ? (
             <Empty icon={IconCircleCheck} title={t.stock.tidied} />
           ) : (
-            kinds.map((kind) => {
-              const here = found.filter((one) => one.what === kind);
-              return here.length === 0 ? null : (
-                <Section key={kind} title={t.stock.untidy[kind]} hint={here.length}>
+            issueTypes.map((kind) => {
+              const issues = found.filter((issue) => issue.what === kind);
+              return issues.length === 0 ? null : (
+                <Section key={kind} title={t.stock.untidy[kind]} hint={issues.length}>
                   <ul className={classes.untidy} aria-label={t.stock.untidy[kind]}>
-                    {here.map((one) => (
-                      <li key={one.asset.id}>
+                    {issues.map((issue) => (
+                      <li key={issue.asset.id}>
                         <span className={classes.what}>
-                          <RecordLink record={one.asset} /> <span className="muted num">{one.asset.tag}</span>
+                          <RecordLink record={issue.asset} /> <span className="muted num">{issue.asset.tag}</span>
                         </span>
-                        {one.other !== null && <RecordLink record={one.other} className="muted" />}
-                        <Dates one={one} />
-                        <Fix one={one} />
+                        {issue.other !== null && <RecordLink record={issue.other} className="muted" />}
+                        <InconsistentDates one={issue} />
+                        <FixButton one={issue} />
                       </li>
                     ))}
                   </ul>
@@ -69,7 +69,7 @@ export function TidyScreen() {
   );
 }
 
-function Dates({ one: { bought, warranty } }: { one: Untidy }) {
+function InconsistentDates({ one: { bought, warranty } }: { one: Untidy }) {
   const t = useText();
   const language = useLanguage();
   if (bought === undefined || warranty === undefined) return null;
@@ -82,7 +82,7 @@ const fixes: Record<'retired' | 'warranty', Mutation[]> = {
   warranty: [{ op: 'set', field: 'warranty_until', value: null, seen: [] }],
 };
 
-function Fix({ one: { what, asset, other } }: { one: Untidy }) {
+function FixButton({ one: { what, asset, other } }: { one: Untidy }) {
   const t = useText();
   const client = useQueryClient();
   const undo = useUndo();

@@ -6,27 +6,27 @@ import type { SectionProps } from '@/records/feature';
 import { Section } from '@/ui/page';
 import classes from './asset.module.css';
 
-/** A program as an asset keeps it: name, version, edition and publisher, with this between them. */
-const between = '|';
-/** From so many on, they are looked through by words. */
-const many = 12;
+/** Separates the name, version, edition and publisher in an entry of an asset's software field. */
+const separator = '|';
+/** The number of entries shown without a search. Longer lists get a search box. */
+const collapsedCount = 12;
 
-/** What is installed on a device. An inventory brings it; what it misses is typed. */
+/** Lists the software installed on a device. Inventory imports fill the list, and users can add or remove entries. */
 export function Programs({ record, edits }: SectionProps) {
   const t = useText();
-  const [sought, setSought] = useState('');
+  const [search, setSearch] = useState('');
   const [name, setName] = useState('');
   const [version, setVersion] = useState('');
-  const field = record.fields.find((one) => one.name === 'software');
+  const field = record.fields.find((candidate) => candidate.name === 'software');
   if (field === undefined) return null;
   const all = (Array.isArray(field.value) ? field.value.map(String) : []).sort((a, b) => a.localeCompare(b));
-  const fitting = all.filter((one) => one.toLowerCase().includes(sought.trim().toLowerCase()));
-  const shown = fitting.slice(0, sought.trim() === '' ? many : fitting.length);
-  const fixed = field.readOnly === true;
+  const matches = all.filter((entry) => entry.toLowerCase().includes(search.trim().toLowerCase()));
+  const shown = matches.slice(0, search.trim() === '' ? collapsedCount : matches.length);
+  const readOnly = field.readOnly === true;
   const add = async (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
-    const parts = [name, version].map((part) => part.replaceAll(between, ' ').trim());
-    const value = parts.join(between).replace(/\|+$/, '');
+    const parts = [name, version].map((part) => part.replaceAll(separator, ' ').trim());
+    const value = parts.join(separator).replace(/\|+$/, '');
     if (value === '') return;
     if (await edits.save('edit', [{ op: 'add', field: 'software', value }])) {
       setName('');
@@ -35,31 +35,31 @@ export function Programs({ record, edits }: SectionProps) {
   };
   return (
     <Section title={t.contracts.software} hint={all.length === 0 ? undefined : all.length}>
-      {all.length > many && (
+      {all.length > collapsedCount && (
         <TextInput
           size="xs"
           mb="xs"
           aria-label={t.contracts.find}
           placeholder={t.contracts.find}
-          value={sought}
+          value={search}
           onChange={(event) => {
-            setSought(event.currentTarget.value);
+            setSearch(event.currentTarget.value);
           }}
         />
       )}
       {all.length === 0 && <p className="faint">{t.contracts.noSoftware}</p>}
       <ul className={classes.programs} aria-label={t.contracts.software}>
-        {shown.map((one) => {
-          const [program = '', ...further] = one.split(between);
+        {shown.map((entry) => {
+          const [program = '', ...details] = entry.split(separator);
           return (
-            <li key={one}>
+            <li key={entry}>
               <span className="ellipsis">{program}</span>
-              <span className="muted num ellipsis">{further.filter((part) => part !== '').join(', ')}</span>
-              {!fixed && (
+              <span className="muted num ellipsis">{details.filter((part) => part !== '').join(', ')}</span>
+              {!readOnly && (
                 <ActionIcon
                   size={24}
                   aria-label={t.contracts.remove(program)}
-                  onClick={() => void edits.save('edit', [{ op: 'remove', field: 'software', value: one }])}
+                  onClick={() => void edits.save('edit', [{ op: 'remove', field: 'software', value: entry }])}
                 >
                   <IconX size={14} stroke={1.5} />
                 </ActionIcon>
@@ -68,8 +68,8 @@ export function Programs({ record, edits }: SectionProps) {
           );
         })}
       </ul>
-      {fitting.length > shown.length && <p className="faint">{t.contracts.more(fitting.length - shown.length)}</p>}
-      {!fixed && (
+      {matches.length > shown.length && <p className="faint">{t.contracts.more(matches.length - shown.length)}</p>}
+      {!readOnly && (
         <form className={classes.adding} onSubmit={(event) => void add(event)}>
           <TextInput
             size="xs"

@@ -9,16 +9,16 @@ import { savePaper } from '@/records/pdf/savePdf';
 import { WholeNumberInput } from '@/ui/inputs/NumberInputs';
 import classes from './asset.module.css';
 
-/** The sheets that the program prints on, with how many labels they have. */
-const sheets = { L7160: 21, L7159: 24, '3475': 24, L4731: 189 } as const;
-type Sheet = keyof typeof sheets;
-const isSheet = (key: string | null): key is Sheet => key !== null && key in sheets;
+/** The supported label sheet formats, with the number of labels on each. */
+const labelsPerSheet = { L7160: 21, L7159: 24, '3475': 24, L4731: 189 } as const;
+type Sheet = keyof typeof labelsPerSheet;
+const isSheet = (key: string | null): key is Sheet => key !== null && key in labelsPerSheet;
 
-/** The way from marked devices to their labels. */
+/** A button that opens the dialog for printing labels for the selected assets. */
 export function MarkedLabels({ meant, count }: MarkedProps) {
   const t = useText();
   const [open, setOpen] = useState(false);
-  const shut = () => {
+  const close = () => {
     setOpen(false);
   };
   return (
@@ -32,27 +32,27 @@ export function MarkedLabels({ meant, count }: MarkedProps) {
       >
         {t.stock.labels}
       </Button>
-      <Dialog opened={open} onClose={shut} title={t.stock.labelsTitle(count)} size="sm">
-        <Choice meant={meant} close={shut} />
+      <Dialog opened={open} onClose={close} title={t.stock.labelsTitle(count)} size="sm">
+        <LabelSheetForm meant={meant} close={close} />
       </Dialog>
     </>
   );
 }
 
-function Choice({ meant, close }: { meant: MarkedProps['meant']; close: () => void }) {
+function LabelSheetForm({ meant, close }: { meant: MarkedProps['meant']; close: () => void }) {
   const t = useText();
   const language = useLanguage();
   const [sheet, setSheet] = useState<Sheet>('L7160');
   const [first, setFirst] = useState(1);
   const print = async () => {
-    const which =
+    const selection =
       'records' in meant
         ? { record: [...meant.records] }
         : { view: meant.list.view, q: meant.list.q, filter: [...(meant.list.filter ?? [])] };
     await savePaper(
       t,
       t.stock.labels.replace(/\s?…$/, ''),
-      api.labelsUrl({ ...readerOf(t, language), ...which, sheet, first }),
+      api.labelsUrl({ ...readerOf(t, language), ...selection, sheet, first }),
     );
     close();
   };
@@ -67,7 +67,7 @@ function Choice({ meant, close }: { meant: MarkedProps['meant']; close: () => vo
       <Select
         label={t.stock.sheetOf}
         allowDeselect={false}
-        data={Object.keys(sheets)
+        data={Object.keys(labelsPerSheet)
           .filter(isSheet)
           .map((key) => ({ value: key, label: t.stock.sheets[key] }))}
         value={sheet}
@@ -79,7 +79,7 @@ function Choice({ meant, close }: { meant: MarkedProps['meant']; close: () => vo
       <WholeNumberInput
         label={t.stock.firstLabel}
         description={t.stock.firstLabelHint}
-        upTo={sheets[sheet]}
+        upTo={labelsPerSheet[sheet]}
         required
         withAsterisk={false}
         value={first}

@@ -5,13 +5,13 @@ import { api } from '@/bridge/api';
 import { useLanguage, useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 
-interface Named {
+interface AssetRef {
   id: string;
   title: string;
 }
 
-/** Makes one of two records of the same device. */
-export function MergeButton({ asset, into }: { asset: Named; into: Named }) {
+/** Merges an asset into another record of the same device. */
+export function MergeButton({ asset, into }: { asset: AssetRef; into: AssetRef }) {
   const t = useText();
   const language = useLanguage();
   const client = useQueryClient();

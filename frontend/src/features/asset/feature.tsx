@@ -23,7 +23,7 @@ const assets: ShownKind = {
   inNewMenu: { en: 'A device, a server, a program', de: 'Ein Gerät, ein Server, ein Programm' },
   columns: ['number', 'title', 'class', 'status', 'user', 'location', 'asset_tag', 'serial'],
   filters: ['status', 'class', 'location', 'user'],
-  beside: Ways,
+  beside: AssetListLinks,
   marked: MarkedLabels,
   sections: [Hands, Reported, Worth, Programs],
   apart: ['software'],
@@ -40,8 +40,8 @@ export const asset: Feature = {
   ],
 };
 
-/** Beside the list: what its assets are worth, and which of them are to be tidied up. */
-function Ways() {
+/** The links beside the asset list: data quality issues and book values. */
+function AssetListLinks() {
   return (
     <>
       <ToTidy />

@@ -3,7 +3,7 @@ import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { TicketsOf } from '@/entities/ticket/FilteredTickets';
 
-/** What is open about a service: its own tickets, and those of others that name it as affected. */
+/** Lists a service's open tickets, including tickets of other services that link to it as affected. */
 export function OpenTickets({ id }: { id: string }) {
   const t = useText();
   const request = { view: 'open', filter: [`links:${id}`], fields: ['service'] };

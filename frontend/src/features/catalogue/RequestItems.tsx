@@ -19,7 +19,7 @@ import { Page } from '@/ui/page';
 import { Empty, Loaded } from '@/ui/states';
 import classes from './catalogue.module.css';
 
-/** What can be asked for with a service, each a way to its form. */
+/** Links to the request forms of a service, or to a free-text request if it has none. */
 export function RequestThis({ service }: { service: string }) {
   const t = useText();
   const forms = useQuery(queries.forms(service)).data;
@@ -41,19 +41,19 @@ export function RequestThis({ service }: { service: string }) {
   );
 }
 
-/** The form with which something is asked for. */
+/** Loads and shows one request form of a service. */
 export function RequestScreen({ service, form }: { service: string; form: string }) {
   const t = useText();
   return (
     <Loaded query={useQuery(queries.forms(service))} screen>
       {(forms) => {
-        const chosen = forms.find((one) => one.key === form);
+        const chosen = forms.find((candidate) => candidate.key === form);
         return chosen === undefined ? (
           <Page title={t.requests.ask}>
             <Empty title={t.requests.gone} hint={t.requests.goneHint} />
           </Page>
         ) : (
-          <Filling service={service} form={chosen} />
+          <RequestFormPage service={service} form={chosen} />
         );
       }}
     </Loaded>
@@ -70,47 +70,47 @@ function isDraft(value: unknown): value is Draft {
   return typeof value === 'object' && value !== null && 'id' in value && 'answers' in value && 'caller' in value;
 }
 
-function Filling({ service, form }: { service: string; form: RequestForm }) {
+function RequestFormPage({ service, form }: { service: string; form: RequestForm }) {
   const t = useText();
   const me = useMyself();
   const meta = useMeta();
   const client = useQueryClient();
   const navigate = useNavigate();
-  const [draft, setDraft, drop] = useDraft<Draft>(
+  const [draft, setDraft, discardDraft] = useDraft<Draft>(
     `ask-${service}-${form.key}`,
     { id: '', answers: {}, caller: null },
     isDraft,
   );
-  const [tried, setTried] = useState(false);
+  const [submitted, setSubmitted] = useState(false);
   const [busy, setBusy] = useState(false);
   const check = useQuery(queries.formCheck(form.key, draft.answers)).data;
-  const caller = draft.caller ?? me;
+  const requester = draft.caller ?? me;
   const approvers = check?.approvers ?? form.approvers;
   const back = () => void navigate({ to: '/catalogue/$id', params: { id: service } });
   useShortcuts([{ keys: 'Escape', label: t.shortcuts.back, group: 'everywhere', run: back }]);
-  const keep = (part: Partial<Draft>) => {
+  const updateDraft = (part: Partial<Draft>) => {
     setDraft({ ...draft, id: draft.id || newId(), ...part });
   };
   const submit = async () => {
-    setTried(true);
+    setSubmitted(true);
     if (busy) return;
     setBusy(true);
     try {
       const { wrong } = await api.checkForm(form.key, draft.answers);
-      const first = form.questions.find((one) => wrong[one.key] !== undefined);
+      const first = form.questions.find((question) => wrong[question.key] !== undefined);
       if (first !== undefined) {
         document.querySelector<HTMLElement>(`[data-question="${first.key}"] :is(input, textarea)`)?.focus();
       } else {
-        const made = await api.requestForm(form.key, {
+        const created = await api.requestForm(form.key, {
           id: draft.id || newId(),
           service,
-          caller: caller?.id ?? '',
+          caller: requester?.id ?? '',
           answers: draft.answers,
         });
-        drop();
+        discardDraft();
         void client.invalidateQueries({ queryKey: keys.tickets });
-        toast({ tone: 'good', sentence: t.requests.sent(made.title) });
-        await navigate({ to: '/tickets/$id', params: { id: made.id } });
+        toast({ tone: 'good', sentence: t.requests.sent(created.title) });
+        await navigate({ to: '/tickets/$id', params: { id: created.id } });
       }
     } catch (error) {
       toastError(error);
@@ -118,10 +118,10 @@ function Filling({ service, form }: { service: string; form: RequestForm }) {
     setBusy(false);
   };
   const { send, onKey } = useSubmission(submit);
-  const asked = form.questions.filter((one) => check?.asked.includes(one.key) === true);
+  const visibleQuestions = form.questions.filter((question) => check?.asked.includes(question.key) === true);
   return (
     <Page title={form.label} narrow>
-      {/* Ctrl Enter works from every input inside. */}
+      {/* Ctrl+Enter submits from any input in the form. */}
       {/* eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions */}
       <form
         className={classes.request}
@@ -135,24 +135,31 @@ function Filling({ service, form }: { service: string; form: RequestForm }) {
         {form.description !== undefined && <p className="muted">{form.description}</p>}
         <FieldInput
           spec={{ ...specOf(t, meta, 'request', { name: 'caller', label: '', type: 'ref' }), label: t.requests.caller }}
-          value={caller?.id ?? null}
-          display={caller?.title}
+          value={requester?.id ?? null}
+          display={requester?.title}
           onChange={(id, title) => {
-            keep({ caller: typeof id === 'string' ? { id, title: title ?? '' } : null });
+            updateDraft({ caller: typeof id === 'string' ? { id, title: title ?? '' } : null });
           }}
         />
-        {asked.map((question) => {
-          const wrong = check?.wrong[question.key];
-          const complaints = { ...t.requests.wrong, out_of_bounds: t.requests.bounds(question.min ?? 0, question.max) };
+        {visibleQuestions.map((question) => {
+          const errorCode = check?.wrong[question.key];
+          const errorMessages = {
+            ...t.requests.wrong,
+            out_of_bounds: t.requests.bounds(question.min ?? 0, question.max),
+          };
           return (
             <div key={question.key} data-question={question.key}>
               <Question
                 question={question}
                 answer={draft.answers[question.key] ?? ''}
                 onAnswer={(answer) => {
-                  keep({ answers: { ...draft.answers, [question.key]: answer } });
+                  updateDraft({ answers: { ...draft.answers, [question.key]: answer } });
                 }}
-                error={wrong !== undefined && (tried || wrong !== 'missing') ? complaints[wrong] : undefined}
+                error={
+                  errorCode !== undefined && (submitted || errorCode !== 'missing')
+                    ? errorMessages[errorCode]
+                    : undefined
+                }
               />
             </div>
           );
@@ -162,7 +169,9 @@ function Filling({ service, form }: { service: string; form: RequestForm }) {
             {t.requests.cost}: <strong>{check?.price === '' ? t.requests.free : check?.price}</strong>
           </span>
           {approvers.length > 0 && (
-            <span className="muted">{t.requests.decides(approvers.map((one) => t.common.word(one)).join(', '))}</span>
+            <span className="muted">
+              {t.requests.decides(approvers.map((approver) => t.common.word(approver)).join(', '))}
+            </span>
           )}
         </div>
         <Group gap={8}>
@@ -186,20 +195,20 @@ interface QuestionProps {
   error: string | undefined;
 }
 
-/** The label of a short answer may be longer than it. */
-const short = { input: { width: 180 } };
+/** Narrows only the input, because the label of a short answer may be wider than it. */
+const narrowInput = { input: { width: 180 } };
 
-const priced = (label: string, price: string | undefined) =>
+const labelWithPrice = (label: string, price: string | undefined) =>
   price === undefined || price === '' ? label : `${label} (${price})`;
 
 function Question({ question, answer, onAnswer, error }: QuestionProps) {
   const common = {
-    label: priced(question.label, question.price),
+    label: labelWithPrice(question.label, question.price),
     description: question.hint,
     withAsterisk: question.required,
     error,
   };
-  const typed = (event: { currentTarget: { value: string } }) => {
+  const onInput = (event: { currentTarget: { value: string } }) => {
     onAnswer(event.currentTarget.value);
   };
   switch (question.type) {
@@ -207,8 +216,8 @@ function Question({ question, answer, onAnswer, error }: QuestionProps) {
       return (
         <Radio.Group {...common} value={answer} onChange={onAnswer}>
           <Stack gap={6} mt={6}>
-            {(question.choices ?? []).map((one) => (
-              <Radio key={one.key} value={one.key} label={priced(one.label, one.price)} />
+            {(question.choices ?? []).map((choice) => (
+              <Radio key={choice.key} value={choice.key} label={labelWithPrice(choice.label, choice.price)} />
             ))}
           </Stack>
         </Radio.Group>
@@ -226,12 +235,12 @@ function Question({ question, answer, onAnswer, error }: QuestionProps) {
         />
       );
     case 'long':
-      return <Textarea {...common} autosize minRows={3} maxRows={16} value={answer} onChange={typed} />;
+      return <Textarea {...common} autosize minRows={3} maxRows={16} value={answer} onChange={onInput} />;
     case 'date':
-      return <TextInput {...common} type="date" styles={short} value={answer} onChange={typed} />;
+      return <TextInput {...common} type="date" styles={narrowInput} value={answer} onChange={onInput} />;
     case 'number':
-      return <TextInput {...common} inputMode="numeric" styles={short} value={answer} onChange={typed} />;
+      return <TextInput {...common} inputMode="numeric" styles={narrowInput} value={answer} onChange={onInput} />;
     case 'text':
-      return <TextInput {...common} value={answer} onChange={typed} />;
+      return <TextInput {...common} value={answer} onChange={onInput} />;
   }
 }

@@ -4,7 +4,7 @@ import { PersonName, StatusMark } from '@/ui/badges';
 import { PendingDot } from '@/ui/PendingDot';
 import classes from './catalogue.module.css';
 
-/** A service as people look for it: what it is, whether they can have it, and who answers for it. */
+/** A service's card in the catalogue: its name, status, category, owner and team. */
 export function ServiceCard({ row }: RowProps) {
   const t = useText();
   return (

@@ -69,7 +69,7 @@ function ServicePage({ service }: { service: ServiceView }) {
               }
             />
           )}
-          {stage?.value === 'live' ? <RequestThis service={service.id} /> : <Gate service={service} />}
+          {stage?.value === 'live' ? <RequestThis service={service.id} /> : <GoLiveChecklist service={service} />}
         </>
       }
     >
@@ -101,8 +101,8 @@ function ServicePage({ service }: { service: ServiceView }) {
   );
 }
 
-/** What a service still lacks before it can go live. */
-function Gate({ service }: { service: ServiceView }) {
+/** Shows whether a service is ready to go live and, if not, what is missing. */
+function GoLiveChecklist({ service }: { service: ServiceView }) {
   const t = useText();
   const missing = service.gate.missing ?? [];
   return (
@@ -114,8 +114,8 @@ function Gate({ service }: { service: ServiceView }) {
       )}
       {missing.length > 0 && (
         <ul>
-          {missing.map((one) => (
-            <li key={one.id}>{fieldLabel(t, one.id, one.name)}</li>
+          {missing.map((requirement) => (
+            <li key={requirement.id}>{fieldLabel(t, requirement.id, requirement.name)}</li>
           ))}
         </ul>
       )}
@@ -123,7 +123,7 @@ function Gate({ service }: { service: ServiceView }) {
   );
 }
 
-const asked = [
+const createFields = [
   'title',
   'description',
   'features',
@@ -147,7 +147,7 @@ export function NewServiceScreen() {
     <Page title={title} narrow>
       <CreateForm
         kind="service"
-        fields={asked}
+        fields={createFields}
         required={['title']}
         missing={t.catalogue.nameMissing}
         submitLabel={t.catalogue.create}

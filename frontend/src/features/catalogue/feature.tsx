@@ -23,13 +23,13 @@ const services: ShownKind = {
   },
 };
 
-const catalogueWords = { en: 'Catalogue', de: 'Katalog' };
+const catalogueLabel = { en: 'Catalogue', de: 'Katalog' };
 
 export const catalogue: Feature = {
   kinds: [services],
-  places: [{ to: '/catalogue', label: catalogueWords, icon: IconLayoutGrid, key: 'c' }],
+  places: [{ to: '/catalogue', label: catalogueLabel, icon: IconLayoutGrid, key: 'c' }],
   screens: [
-    ...recordScreens(services, { title: catalogueWords, page: ServiceScreen, form: NewServiceScreen }),
+    ...recordScreens(services, { title: catalogueLabel, page: ServiceScreen, form: NewServiceScreen }),
     {
       path: '/catalogue/$id/request/$form',
       show: ({ params }) => <RequestScreen service={params['id'] ?? ''} form={params['form'] ?? ''} />,

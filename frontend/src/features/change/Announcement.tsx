@@ -13,13 +13,13 @@ import { Dialog } from '@/ui/Dialog';
 import type { SectionProps } from '@/records/feature';
 import { useKind } from '@/records/kinds';
 
-/** Offers to tell those whom a change affects, before, during and after it. */
+/** Offers to notify the users affected by a change before, during and after its implementation. */
 export function Notice({ record }: SectionProps) {
   const t = useText();
   const language = useLanguage();
-  const may = useKind(record.kind).detail?.may.edit === true;
+  const canEdit = useKind(record.kind).detail?.may.edit === true;
   const [opened, { open, close }] = useDisclosure();
-  const { data } = useQuery({ ...queries.changeNotice(record.id, { language, zone: siteZone() }), enabled: may });
+  const { data } = useQuery({ ...queries.changeNotice(record.id, { language, zone: siteZone() }), enabled: canEdit });
   if (data === undefined || data.when === '') return null;
   return (
     <div>
@@ -32,15 +32,15 @@ export function Notice({ record }: SectionProps) {
         {data.sent ? t.changes.told : t.changes.notice[data.when]}
       </Button>
       <Dialog opened={opened} onClose={close} size="lg" title={t.changes.notice[data.when]}>
-        <NoticeForm key={data.when} id={record.id} notice={data} done={close} />
+        <AnnouncementForm key={data.when} id={record.id} notice={data} done={close} />
       </Dialog>
     </div>
   );
 }
 
-const namedMax = 12;
+const maxNamesShown = 12;
 
-function NoticeForm({ id, notice, done }: { id: string; notice: ChangeNotice; done: () => void }) {
+function AnnouncementForm({ id, notice, done }: { id: string; notice: ChangeNotice; done: () => void }) {
   const t = useText();
   const draft = useDraftText(`${id}/notice-${notice.when}`, notice.text);
   const sending = useMutation({
@@ -51,7 +51,7 @@ function NoticeForm({ id, notice, done }: { id: string; notice: ChangeNotice; do
     },
     onError: toastError,
   });
-  const names = notice.people.slice(0, namedMax + 1).map((one, i) => (i < namedMax ? one.title : '…'));
+  const names = notice.people.slice(0, maxNamesShown + 1).map((person, i) => (i < maxNamesShown ? person.title : '…'));
   return (
     <Stack>
       <Textarea
@@ -76,14 +76,16 @@ function NoticeForm({ id, notice, done }: { id: string; notice: ChangeNotice; do
         >
           {t.changes.sendNotice}
         </Button>
-        <Copy label={t.changes.copyText} value={draft.text} />
-        {notice.addresses.length > 0 && <Copy label={t.changes.copyAddresses} value={notice.addresses.join('; ')} />}
+        <CopyTextButton label={t.changes.copyText} value={draft.text} />
+        {notice.addresses.length > 0 && (
+          <CopyTextButton label={t.changes.copyAddresses} value={notice.addresses.join('; ')} />
+        )}
       </Group>
     </Stack>
   );
 }
 
-function Copy({ label, value }: { label: string; value: string }) {
+function CopyTextButton({ label, value }: { label: string; value: string }) {
   const t = useText();
   return (
     <CopyButton value={value}>

@@ -6,13 +6,13 @@ import { useText } from '@/state/language';
 import type { SectionProps } from '@/records/feature';
 import { Html } from '@/records/Html';
 
-/** Shows how to get back as soon as a task of a change under way has failed. */
+/** Shows the backout plan as soon as a task fails while the change is being implemented. */
 export function WayBack({ record, edits }: SectionProps) {
   const t = useText();
-  const underWay = record.fields.find((field) => field.name === 'status')?.value === 'implement';
-  const { data } = useQuery({ ...queries.tasks(record.id), enabled: underWay });
+  const isImplementing = record.fields.find((field) => field.name === 'status')?.value === 'implement';
+  const { data } = useQuery({ ...queries.tasks(record.id), enabled: isImplementing });
   const failed = (data?.tasks ?? []).filter((task) => task.status === 'failed');
-  if (!underWay || failed.length === 0) return null;
+  if (!isImplementing || failed.length === 0) return null;
   const plan = record.html.backout_plan ?? '';
   return (
     <Alert

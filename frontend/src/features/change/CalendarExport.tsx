@@ -8,14 +8,14 @@ import { Dialog } from '@/ui/Dialog';
 
 const command = 'holdfast node --gateway HOST:PORT';
 
-/** Hands the schedule to a calendar program. */
+/** Offers the change schedule as an iCalendar file and explains how to subscribe to it. */
 export function ToCalendar() {
   const t = useText();
   const [opened, { open, close }] = useDisclosure();
   const save = async () => {
-    const question = { title: t.changes.saveCalendar, name: 'changes.ics', kind: 'iCalendar', extensions: ['ics'] };
-    const where = await saveDownloads(question, [api.changeCalendarUrl()]);
-    if (where !== null) toast({ tone: 'good', sentence: t.exchange.exported(where) });
+    const saveOptions = { title: t.changes.saveCalendar, name: 'changes.ics', kind: 'iCalendar', extensions: ['ics'] };
+    const savedPath = await saveDownloads(saveOptions, [api.changeCalendarUrl()]);
+    if (savedPath !== null) toast({ tone: 'good', sentence: t.exchange.exported(savedPath) });
     close();
   };
   return (

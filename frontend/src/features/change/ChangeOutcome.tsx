@@ -6,7 +6,7 @@ import type { SectionProps } from '@/records/feature';
 import { Section } from '@/ui/page';
 import { Causes } from '@/records/page/Causes';
 
-/** What followed a change: the incidents that it caused or may have, and by when it is reviewed. */
+/** Shows the review deadline of a change and the incidents that it caused or may have caused. */
 export function Aftermath({ record }: SectionProps) {
   const t = useText();
   const language = useLanguage();

@@ -2,10 +2,10 @@ import type { ClashView } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { numberOf, RecordLink } from '@/records/links';
 
-/** Why a change gets in the way, with the way to the other one. */
+/** Describes one schedule conflict, with a link to the other change if there is one. */
 export function ClashLine({ clash }: { clash: ClashView }) {
   const t = useText();
-  const words = t.changes.reason(clash.kind, {
+  const reason = t.changes.reason(clash.kind, {
     minutes: clash.minutes,
     asset: clash.asset?.title ?? '',
     touches: clash.touches?.title ?? '',
@@ -21,7 +21,7 @@ export function ClashLine({ clash }: { clash: ClashView }) {
           {': '}
         </>
       )}
-      {words}
+      {reason}
       {clash.blocks && ` ${t.changes.blocks}`}
     </>
   );

@@ -5,15 +5,15 @@ import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import classes from './schedule.module.css';
 
-/** The first file for a period that the configuration does not have yet. */
-function freeFile(taken: readonly string[]): string {
+/** Returns the first numbered period file path that the configuration does not use yet. */
+function unusedPeriodPath(taken: readonly string[]): string {
   for (let n = 1; ; n++) {
     const file = `changes/periods/period-${String(n)}.yaml`;
     if (!taken.includes(file)) return file;
   }
 }
 
-/** Which days a schedule shows, and what its shades mean. */
+/** Explains the schedule's background shades and links to creating a maintenance window or blackout. The children come first. */
 export function Legend({ children }: { children: ReactNode }) {
   const t = useText();
   const files = useQuery(queries.config()).data?.files ?? [];
@@ -25,7 +25,7 @@ export function Legend({ children }: { children: ReactNode }) {
           <i data-shade={shade} /> {label}
         </span>
       ))}
-      <Link to="/configuration" search={{ file: freeFile(files.map((file) => file.path)) }}>
+      <Link to="/configuration" search={{ file: unusedPeriodPath(files.map((file) => file.path)) }}>
         {t.changes.newPeriod}
       </Link>
     </div>

@@ -9,13 +9,13 @@ import { toastError } from '@/state/toasts';
 import type { SectionProps } from '@/records/feature';
 import classes from './change.module.css';
 
-/** The questions from which the risk of a change follows, and what it comes to. */
+/** The risk questionnaire of a change and the resulting risk level. It starts expanded while questions are unanswered. */
 export function Risk({ record }: SectionProps) {
   const t = useText();
   const client = useQueryClient();
   const { data } = useQuery(queries.changeRisk(record.id));
-  const [unfolded, setUnfolded] = useState<boolean>();
-  const answering = useMutation({
+  const [expanded, setExpanded] = useState<boolean>();
+  const saveAnswers = useMutation({
     mutationFn: (answers: Record<string, number>) => api.answerRisk(record.id, answers),
     onSuccess: (risk) => {
       client.setQueryData(keys.changeRisk(record.id), risk);
@@ -24,14 +24,14 @@ export function Risk({ record }: SectionProps) {
     onError: toastError,
   });
   if (data === undefined) return null;
-  const fixed = record.fields.find((field) => field.name === 'risk')?.readOnly === true;
-  const open = data.questions.filter((question) => question.answer === null).length;
+  const readOnly = record.fields.find((field) => field.name === 'risk')?.readOnly === true;
+  const unanswered = data.questions.filter((question) => question.answer === null).length;
   return (
     <details
       className={classes.risk}
-      open={unfolded ?? open > 0}
+      open={expanded ?? unanswered > 0}
       onToggle={({ currentTarget }) => {
-        setUnfolded(currentTarget.open);
+        setExpanded(currentTarget.open);
       }}
     >
       <summary>
@@ -40,7 +40,7 @@ export function Risk({ record }: SectionProps) {
           {data.risk === '' ? t.changes.riskOpen : t.changes.bands(data.risk)}
           {data.score !== null && ` · ${t.changes.score(data.score, data.sum, data.most)}`}
           {data.condition !== '' && ` · ${t.common.word(data.condition)}`}
-          {open > 0 && ` · ${t.changes.questionsOpen(open)}`}
+          {unanswered > 0 && ` · ${t.changes.questionsOpen(unanswered)}`}
         </span>
       </summary>
       <div className={classes.questions}>
@@ -49,20 +49,20 @@ export function Risk({ record }: SectionProps) {
             key={question.key}
             label={t.common.word(question.label)}
             placeholder={t.changes.choose}
-            data={question.answers.map((answer, place) => ({
-              value: String(place),
-              label: `${t.common.word(answer)} (+${String(place * question.weight)})`,
-              disabled: place < (question.past?.least ?? 0),
+            data={question.answers.map((answer, index) => ({
+              value: String(index),
+              label: `${t.common.word(answer)} (+${String(index * question.weight)})`,
+              disabled: index < (question.past?.least ?? 0),
             }))}
             description={
               question.past && t.changes.past(question.past.successful, question.past.done, question.past.by)
             }
             inputWrapperOrder={['label', 'input', 'description']}
             value={question.answer === null ? null : String(question.answer)}
-            disabled={fixed}
+            disabled={readOnly}
             allowDeselect={false}
-            onChange={(place) => {
-              if (place !== null) answering.mutate({ [question.key]: Number(place) });
+            onChange={(index) => {
+              if (index !== null) saveAnswers.mutate({ [question.key]: Number(index) });
             }}
           />
         ))}

@@ -27,17 +27,17 @@ import { inWindow, percent, Track } from './Track';
 import { useMoving } from './useReschedule';
 
 const groupings = ['services', 'assets', 'team', 'implementer'] as const;
-const rowsAtOnce = 100;
+const rowsPerPage = 100;
 
-/** Changes along a line of time, by what they are about. */
+/** Shows changes on a timeline, grouped by service, asset, team or implementer. */
 export function ScheduleScreen({ search, setSearch }: ScreenProps) {
   const t = useText();
   const language = useLanguage();
   const today = dayOf(useNow());
-  const span = spans.find((one) => one === search['span']) ?? 'month';
-  const by = groupings.find((one) => one === search['by']) ?? 'services';
-  const asked = search['at'];
-  const at = typeof asked === 'string' && isDay(asked) ? asked : today;
+  const span = spans.find((option) => option === search['span']) ?? 'month';
+  const by = groupings.find((option) => option === search['by']) ?? 'services';
+  const requestedDay = search['at'];
+  const at = typeof requestedDay === 'string' && isDay(requestedDay) ? requestedDay : today;
   const [first, end] = [firstOf(span, at), firstOf(span, at, 1)];
   const [from, to] = [startOfDay(first), startOfDay(end)];
   const { data, error, refetch } = useQuery({
@@ -45,10 +45,10 @@ export function ScheduleScreen({ search, setSearch }: ScreenProps) {
     queryFn: ({ signal }) => api.changeSchedule({ from: from.toISOString(), to: to.toISOString(), by }, signal),
   });
   const [sought, setSought] = useState('');
-  const see = (next: Record<string, string>) => {
+  const updateSearch = (next: Record<string, string>) => {
     setSearch({ span, by, at, ...next });
   };
-  const shown = siteFormat(language, { dateStyle: span === 'day' ? 'full' : 'long' });
+  const rangeFormat = siteFormat(language, { dateStyle: span === 'day' ? 'full' : 'long' });
   return (
     <Page
       title={t.changes.schedule}
@@ -61,7 +61,7 @@ export function ScheduleScreen({ search, setSearch }: ScreenProps) {
             color="gray"
             aria-label={t.records.before}
             onClick={() => {
-              see({ at: firstOf(span, at, -1) });
+              updateSearch({ at: firstOf(span, at, -1) });
             }}
           >
             <IconChevronLeft size={18} stroke={1.5} aria-hidden />
@@ -71,7 +71,7 @@ export function ScheduleScreen({ search, setSearch }: ScreenProps) {
             color="gray"
             aria-label={t.records.after}
             onClick={() => {
-              see({ at: end });
+              updateSearch({ at: end });
             }}
           >
             <IconChevronRight size={18} stroke={1.5} aria-hidden />
@@ -80,7 +80,7 @@ export function ScheduleScreen({ search, setSearch }: ScreenProps) {
             variant="default"
             size="compact-sm"
             onClick={() => {
-              see({ at: today });
+              updateSearch({ at: today });
             }}
           >
             {t.records.thisDay}
@@ -91,7 +91,7 @@ export function ScheduleScreen({ search, setSearch }: ScreenProps) {
             value={span}
             data={spans.map((value) => ({ value, label: t.changes.spans[value] }))}
             onChange={(value) => {
-              see({ span: value });
+              updateSearch({ span: value });
             }}
           />
           <Select
@@ -102,14 +102,14 @@ export function ScheduleScreen({ search, setSearch }: ScreenProps) {
             value={by}
             data={groupings.map((value) => ({ value, label: t.changes.groupings[value] }))}
             onChange={(value) => {
-              see({ by: value ?? by });
+              updateSearch({ by: value ?? by });
             }}
           />
         </div>
       }
     >
       <Legend>
-        <strong>{shown.formatRange(from, to.getTime() - 1)}</strong>
+        <strong>{rangeFormat.formatRange(from, to.getTime() - 1)}</strong>
         <TextInput
           size="xs"
           mr="auto"
@@ -136,11 +136,13 @@ export function ScheduleScreen({ search, setSearch }: ScreenProps) {
   );
 }
 
-/** The rows that are called so, and of the others the changes that are. */
-function narrowed(rows: readonly ScheduleRow[], sought: string): ScheduleRow[] {
-  const fits = (title = '') => title.toLowerCase().includes(sought.trim().toLowerCase());
+/** Filters the schedule by a search text. A row whose title matches keeps all its changes; other rows keep only the matching ones. */
+function filterRows(rows: readonly ScheduleRow[], search: string): ScheduleRow[] {
+  const matches = (title = '') => title.toLowerCase().includes(search.trim().toLowerCase());
   return rows
-    .map((row) => (fits(row.about?.title) ? row : { ...row, changes: row.changes.filter((one) => fits(one.title)) }))
+    .map((row) =>
+      matches(row.about?.title) ? row : { ...row, changes: row.changes.filter((change) => matches(change.title)) },
+    )
     .filter((row) => row.changes.length > 0);
 }
 
@@ -152,27 +154,27 @@ interface TracksProps {
   to: number;
 }
 
-/** The rows of a schedule. A change that is moved says at once what it would get in the way of. */
+/** Renders the rows of the schedule. While a change is dragged, a status line shows the conflicts at the new time. */
 function Tracks({ schedule, sought, span, from, to }: TracksProps) {
   const t = useText();
   const language = useLanguage();
   const navigate = useNavigate();
   const pathOf = usePathOf();
-  const rows = useMemo(() => narrowed(schedule.rows, sought), [schedule.rows, sought]);
-  const part = usePart(rows, rowsAtOnce);
-  const whole = useDeferredValue(true, false);
-  const drawn = whole ? part.shown : inWindow(part.shown, from, to);
+  const rows = useMemo(() => filterRows(schedule.rows, sought), [schedule.rows, sought]);
+  const part = usePart(rows, rowsPerPage);
+  const isFirstPaintDone = useDeferredValue(true, false);
+  const renderedRows = isFirstPaintDone ? part.shown : inWindow(part.shown, from, to);
   const { dragged, landing, handlers, changeAt, forget } = useMoving(schedule.rows, to - from, stepOf(span));
-  const [pointed, setPointed] = useState<ScheduledChange>();
-  const point = (event: SyntheticEvent) => {
+  const [hovered, setHovered] = useState<ScheduledChange>();
+  const onHover = (event: SyntheticEvent) => {
     const change = changeAt(event);
-    if (change === undefined || change.id === pointed?.id) return;
-    setPointed(change);
+    if (change === undefined || change.id === hovered?.id) return;
+    setHovered(change);
     forget();
   };
-  const opening: DOMAttributes<HTMLElement> = {
-    onPointerOver: point,
-    onFocus: point,
+  const linkHandlers: DOMAttributes<HTMLElement> = {
+    onPointerOver: onHover,
+    onFocus: onHover,
     onClick: (event) => {
       const change = changeAt(event);
       if (change !== undefined && openedBy(event) === 'here' && dragged === null) void navigate({ to: pathOf(change) });
@@ -186,8 +188,8 @@ function Tracks({ schedule, sought, span, from, to }: TracksProps) {
     hour: 'numeric',
     minute: '2-digit',
   });
-  const clash = landing?.clashes[0];
-  const unplanned = { about: null, changes: [], periods: [...schedule.periods.keys()] };
+  const conflict = landing?.clashes[0];
+  const emptyRow = { about: null, changes: [], periods: [...schedule.periods.keys()] };
   return (
     <div className={classes.schedule}>
       <div className={classes.above}>
@@ -195,23 +197,23 @@ function Tracks({ schedule, sought, span, from, to }: TracksProps) {
           {landing !== null ? (
             <>
               {time.format(new Date(landing.start))}:{' '}
-              {clash === undefined ? (
+              {conflict === undefined ? (
                 t.changes.fits
               ) : (
                 <strong>
                   {landing.clashes.length > 1 && `${t.changes.inTheWay(landing.clashes.length)} · `}
-                  <ClashLine clash={clash} />
+                  <ClashLine clash={conflict} />
                 </strong>
               )}
             </>
-          ) : pointed === undefined ? (
+          ) : hovered === undefined ? (
             <span className="muted">{t.changes.scheduleHint}</span>
           ) : (
             [
-              `${numberOf(pointed)} ${pointed.title}`,
-              t.common.word(pointed.statusLabel ?? ''),
-              time.formatRange(new Date(pointed.start), new Date(pointed.end)),
-              ...(pointed.clashes > 0 ? [t.changes.inTheWay(pointed.clashes)] : []),
+              `${numberOf(hovered)} ${hovered.title}`,
+              t.common.word(hovered.statusLabel ?? ''),
+              time.formatRange(new Date(hovered.start), new Date(hovered.end)),
+              ...(hovered.clashes > 0 ? [t.changes.inTheWay(hovered.clashes)] : []),
             ].join(' · ')
           )}
         </p>
@@ -221,10 +223,10 @@ function Tracks({ schedule, sought, span, from, to }: TracksProps) {
         className={classes.rows}
         style={{ backgroundSize: `${percent(markMs(span) / (to - from))} 100%` }}
         {...handlers}
-        {...opening}
+        {...linkHandlers}
       >
-        {(part.all === 0 ? [unplanned] : drawn).map((row) => {
-          const own = row.changes.some((one) => one.id === dragged?.id) ? dragged : null;
+        {(part.all === 0 ? [emptyRow] : renderedRows).map((row) => {
+          const draggedInRow = row.changes.some((change) => change.id === dragged?.id) ? dragged : null;
           return (
             <Track
               key={row.about?.id ?? ''}
@@ -232,8 +234,8 @@ function Tracks({ schedule, sought, span, from, to }: TracksProps) {
               periods={schedule.periods}
               from={from}
               to={to}
-              dragged={own}
-              clashing={own !== null && clash !== undefined}
+              dragged={draggedInRow}
+              clashing={draggedInRow !== null && conflict !== undefined}
             />
           );
         })}

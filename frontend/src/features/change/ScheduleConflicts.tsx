@@ -9,19 +9,19 @@ import type { SectionProps } from '@/records/feature';
 import { ClashLine } from './ConflictLine';
 import classes from './change.module.css';
 
-/** What a planned change gets in the way of, and the next time at which it would not. */
+/** Lists the schedule conflicts of a planned change and offers to move it to the next conflict-free time. */
 export function Clashes({ record, edits }: SectionProps) {
   const t = useText();
   const language = useLanguage();
   const { data } = useQuery(queries.scheduleConflicts(record.id));
   if (data === undefined || data.clashes.length === 0) return null;
   const { clashes, free } = data;
-  const field = (name: string) => record.fields.find((one) => one.name === name);
+  const field = (name: string) => record.fields.find((candidate) => candidate.name === name);
   const [start, end] = [field('start'), field('end')];
-  const move = async () => {
+  const moveToFreeSlot = async () => {
     if (free === null || start === undefined || end === undefined) return;
-    const length = Date.parse(rawText(end.value)) - Date.parse(rawText(start.value));
-    const until = new Date(Date.parse(free) + length).toISOString();
+    const durationMs = Date.parse(rawText(end.value)) - Date.parse(rawText(start.value));
+    const until = new Date(Date.parse(free) + durationMs).toISOString();
     await edits.save('edit', [...mutationsFor(start, start, free), ...mutationsFor(end, end, until)]);
   };
   return (
@@ -30,9 +30,9 @@ export function Clashes({ record, edits }: SectionProps) {
         <IconAlertTriangle size={16} stroke={1.5} /> {t.changes.clashes}
       </h2>
       <ul>
-        {clashes.map((clash, i) => (
+        {clashes.map((conflict, i) => (
           <li key={i}>
-            <ClashLine clash={clash} />
+            <ClashLine clash={conflict} />
           </li>
         ))}
       </ul>
@@ -40,7 +40,7 @@ export function Clashes({ record, edits }: SectionProps) {
         <p>
           {t.changes.free(dateOrTime(new Date(free), language))}{' '}
           {start?.readOnly !== true && (
-            <Button size="compact-xs" variant="light" onClick={() => void move()}>
+            <Button size="compact-xs" variant="light" onClick={() => void moveToFreeSlot()}>
               {t.changes.moveThere}
             </Button>
           )}

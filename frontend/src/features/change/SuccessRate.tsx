@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 
-/** How changes went lately. */
+/** Shows how many recently completed changes were successful. */
 export function Success() {
   const t = useText();
   const { data } = useQuery(queries.changeSuccess());

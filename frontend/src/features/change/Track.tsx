@@ -11,14 +11,14 @@ const laneHeight = 26;
 
 export const percent = (share: number): string => `${(share * 100).toFixed(3)}%`;
 
-const heightOf = (bars: readonly { lane: number }[]): number =>
+const trackHeight = (bars: readonly { lane: number }[]): number =>
   (Math.max(0, ...bars.map((bar) => bar.lane)) + 1) * laneHeight + 6;
 
-/** The first rows, as many as fill the window: they are painted before the others are made. */
+/** Returns the leading rows that fill the browser window, so that they can be painted before the rest is rendered. */
 export function inWindow(rows: readonly ScheduleRow[], from: number, to: number): readonly ScheduleRow[] {
   let filled = 0;
   const last = rows.findIndex((row) => {
-    filled += heightOf(placed(row.changes, new Date(from), new Date(to)));
+    filled += trackHeight(placed(row.changes, new Date(from), new Date(to)));
     return filled > window.innerHeight;
   });
   return last < 0 ? rows : rows.slice(0, last + 1);
@@ -27,35 +27,38 @@ export function inWindow(rows: readonly ScheduleRow[], from: number, to: number)
 interface TrackProps {
   row: ScheduleRow;
   periods: Schedule['periods'];
-  /** what is shown, in milliseconds since 1970 */
+  /** The start of the visible range in Unix milliseconds; `to` is its end. */
   from: number;
   to: number;
-  /** one of its changes */
+  /** The change being dragged, if it belongs to this row. */
   dragged: Dragged | null;
   clashing: boolean;
 }
 
-/** The changes of one service, asset, team or person, in front of the times that hold for them. */
+/** One schedule row: the changes of a service, asset, team or person, drawn over the maintenance windows and blackouts that apply. */
 export const Track = memo(function Track({ row, periods, from, to, dragged, clashing }: TrackProps) {
   const t = useText();
   const pathOf = usePathOf();
   const bars = placed(row.changes, new Date(from), new Date(to));
   const label = row.about?.title ?? t.changes.withoutAny;
-  const shareOf = (at: string) => (Date.parse(at) - from) / (to - from);
+  const fractionAt = (at: string) => (Date.parse(at) - from) / (to - from);
   return (
     <section className={classes.row} aria-label={label}>
       <h2 title={label}>{row.about === null ? label : <RecordLink record={row.about}>{label}</RecordLink>}</h2>
-      <div className={classes.track} style={{ height: heightOf(bars) }}>
+      <div className={classes.track} style={{ height: trackHeight(bars) }}>
         {periods.map(
-          (period, place) =>
-            row.periods.includes(place) &&
+          (period, index) =>
+            row.periods.includes(index) &&
             period.spans.map((span) => (
               <div
                 key={span.from}
                 className={classes.period}
                 data-shade={period.blackout ? 'blackout' : 'window'}
                 title={period.label}
-                style={{ left: percent(shareOf(span.from)), width: percent(shareOf(span.to) - shareOf(span.from)) }}
+                style={{
+                  left: percent(fractionAt(span.from)),
+                  width: percent(fractionAt(span.to) - fractionAt(span.from)),
+                }}
               />
             )),
         )}

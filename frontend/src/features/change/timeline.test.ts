@@ -6,7 +6,7 @@ const day = (n: number, hour = 0) => `2026-12-${String(n).padStart(2, '0')}T${St
 describe('changes on a timeline', () => {
   const [from, to] = [new Date(day(7)), new Date(day(17))];
 
-  it('share a lane when one begins as the other ends, and are cut to what is shown', () => {
+  it('share a lane when one starts as the other ends, and are clipped to the visible range', () => {
     const lanes = placed(
       [
         { start: day(5), end: day(10) },
@@ -23,7 +23,7 @@ describe('changes on a timeline', () => {
     ]);
   });
 
-  it('leave room for the titles of those that are short', () => {
+  it('reserve room for the titles of short changes', () => {
     const short = (n: number) => ({ start: day(n), end: day(n, 1) });
     const lanes = placed([short(8), short(9), short(12), short(16)], from, to);
     expect(lanes.map(({ lane, title }) => [lane, title])).toEqual([
@@ -34,14 +34,14 @@ describe('changes on a timeline', () => {
     ]);
   });
 
-  it('are shown by days, weeks and months of the calendar', () => {
+  it('are paged by calendar day, week, month and quarter', () => {
     expect(firstOf('day', '2026-12-31', 1)).toBe('2027-01-01');
     expect(firstOf('week', '2026-12-31', -1)).toBe('2026-12-21');
     expect(firstOf('month', '2027-01-31', 1)).toBe('2027-02-01');
     expect(firstOf('quarter', '2026-12-31', 1)).toBe('2027-03-01');
   });
 
-  it('move by whole steps and keep their length', () => {
+  it('move by whole steps and keep their duration', () => {
     const change = { start: day(8, 22), end: day(8, 23) };
     expect(movedBy(change, 100 * 60_000, 3_600_000)).toEqual({ start: day(9), end: day(9, 1) });
     expect(movedBy(change, 20 * 60_000, 3_600_000)).toEqual(change);

@@ -1,40 +1,40 @@
 import { dayOf, mondayOf, onDay, plusDays, plusMonths } from '@/lib/days';
 
-/** Where a change stands in the track of its row: how far from the left and how wide, as shares of the span that is shown, and in which lane. */
+/** The position of a change's bar in its row. Left and width are fractions of the visible range. */
 export interface Placed<T> {
   one: T;
   left: number;
   width: number;
   lane: number;
-  /** where its title stands: one that is too short for it has it beside, and in a crowded row nowhere */
+  /** Where the title is drawn: beside a bar that is too short for it, or not at all in a crowded row. */
   title: 'within' | 'after' | 'before' | 'none';
 }
 
-/** The share of the span that a title takes. */
-const titleShare = 0.22;
-/** The share that the shortest bar takes. */
-const barShare = 0.012;
-/** With more changes than this, their titles would leave room for few rows. */
-const titledMost = 12;
+/** The fraction of the visible range that a title occupies. */
+const titleFraction = 0.22;
+/** The fraction of the visible range that the shortest bar occupies. */
+const minBarFraction = 0.012;
+/** Rows with more changes than this omit titles beside the bars, which would make the row too tall. */
+const maxTitledChanges = 12;
 
-interface Timed {
+interface TimeRange {
   start: string;
   end: string;
 }
 
-/** Puts changes into as few lanes as they need so that none covers another; they come in the order in which they begin. */
-export function placed<T extends Timed>(changes: readonly T[], from: Date, to: Date): Placed<T>[] {
+/** Packs changes into as few lanes as possible without overlap. The changes must be sorted by start time. */
+export function placed<T extends TimeRange>(changes: readonly T[], from: Date, to: Date): Placed<T>[] {
   const length = to.getTime() - from.getTime();
-  const ends: number[] = [];
+  const laneEnds: number[] = [];
   return changes.map((one) => {
     const left = Math.max(0, Date.parse(one.start) - from.getTime()) / length;
     const right = Math.min(length, Date.parse(one.end) - from.getTime()) / length;
-    const beside = right + titleShare <= 1 ? 'after' : 'before';
-    const title = right - left >= titleShare ? 'within' : changes.length > titledMost ? 'none' : beside;
-    const begins = title === 'before' ? left - titleShare : left;
-    let lane = ends.findIndex((free) => free <= begins);
-    if (lane < 0) lane = ends.length;
-    ends[lane] = title === 'after' ? right + titleShare : Math.max(right, left + barShare);
+    const beside = right + titleFraction <= 1 ? 'after' : 'before';
+    const title = right - left >= titleFraction ? 'within' : changes.length > maxTitledChanges ? 'none' : beside;
+    const begins = title === 'before' ? left - titleFraction : left;
+    let lane = laneEnds.findIndex((free) => free <= begins);
+    if (lane < 0) lane = laneEnds.length;
+    laneEnds[lane] = title === 'after' ? right + titleFraction : Math.max(right, left + minBarFraction);
     return { one, left, width: right - left, lane, title };
   });
 }
@@ -45,22 +45,22 @@ export type Span = (typeof spans)[number];
 const hour = 3_600_000;
 const day = 24 * hour;
 
-/** By how many milliseconds changes are moved while a span is shown. */
+/** Returns the step, in milliseconds, to which a moved change snaps in the given span. */
 export const stepOf = (span: Span): number => ({ day: hour / 4, week: hour, month: day, quarter: day })[span];
 
-/** The first day of the span that has a day in it, or of one some spans away. A quarter begins with any month. */
-export function firstOf(span: Span, at: string, away = 0): string {
-  if (span === 'day') return plusDays(at, away);
-  if (span === 'week') return plusDays(mondayOf(at), 7 * away);
-  return plusMonths(`${at.slice(0, 8)}01`, span === 'month' ? away : 3 * away);
+/** Returns the first day of the span that contains a day, shifted by `offset` spans. A quarter may start in any month. */
+export function firstOf(span: Span, at: string, offset = 0): string {
+  if (span === 'day') return plusDays(at, offset);
+  if (span === 'week') return plusDays(mondayOf(at), 7 * offset);
+  return plusMonths(`${at.slice(0, 8)}01`, span === 'month' ? offset : 3 * offset);
 }
 
-/** A change moved by some milliseconds, to whole steps. By days it keeps its time of day, also where the clocks change between. */
-export function movedBy({ start, end }: Timed, by: number, step: number): Timed {
+/** Shifts a range by `by` milliseconds, rounded to whole steps. Steps of a day keep the time of day across daylight saving changes. */
+export function movedBy({ start, end }: TimeRange, by: number, step: number): TimeRange {
   const steps = Math.round(by / step);
   const begins = new Date(start);
-  const whole =
+  const shiftMs =
     step === day ? onDay(begins, plusDays(dayOf(begins), steps)).getTime() - Date.parse(start) : steps * step;
-  const moved = (at: string) => new Date(Date.parse(at) + whole).toISOString().replace(/\.\d+Z$/, 'Z');
-  return { start: moved(start), end: moved(end) };
+  const shift = (at: string) => new Date(Date.parse(at) + shiftMs).toISOString().replace(/\.\d+Z$/, 'Z');
+  return { start: shift(start), end: shift(end) };
 }

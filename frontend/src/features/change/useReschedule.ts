@@ -12,47 +12,50 @@ import { movedBy } from './timeline';
 
 export interface Dragged {
   id: string;
-  /** how far, in milliseconds */
+  /** The distance dragged, in milliseconds. */
   by: number;
 }
 
-/** Where a change is or was last moved to, and what is in its way there. */
-interface Landing {
+/** The start time that a change is being moved to, or was last moved to, and its conflicts there. */
+interface DropTarget {
   start: string;
   clashes: readonly ClashView[];
 }
 
-export const isMovable = (one: ScheduledChange): boolean =>
-  one.statusPhase === 'open' && one.status !== 'implement' && one.status !== 'review';
+export const isMovable = (candidate: ScheduledChange): boolean =>
+  candidate.statusPhase === 'open' && candidate.status !== 'implement' && candidate.status !== 'review';
 
-/** How many pixels a click may slip. */
-const slip = 4;
+/** The pixels that the pointer may move before a click counts as a drag. */
+const dragThresholdPx = 4;
 
-/** Moves changes by pointer and keys. The handlers are those of the whole schedule, as thousands of bars may be on it. length and step are milliseconds. */
+/**
+ * Reschedules changes by dragging or with Shift and an arrow key. The handlers belong on the whole schedule, because it may hold thousands
+ * of bars. `length` (the visible range) and `step` are in milliseconds.
+ */
 export function useMoving(rows: readonly ScheduleRow[], length: number, step: number) {
   const t = useText();
   const undo = useUndo();
   const client = useQueryClient();
   const [dragged, setDragged] = useState<Dragged | null>(null);
-  const [landing, setLanding] = useState<Landing | null>(null);
-  const held = useRef<{ change: ScheduledChange; x: number; width: number } | null>(null);
-  const looked = useRef('');
-  const saving = useRef(Promise.resolve());
+  const [landing, setLanding] = useState<DropTarget | null>(null);
+  const dragStart = useRef<{ change: ScheduledChange; x: number; width: number } | null>(null);
+  const lastChecked = useRef('');
+  const saveQueue = useRef(Promise.resolve());
 
   const barAt = (event: SyntheticEvent) => (event.target as Element).closest<HTMLElement>('[data-change]');
   const changeAt = (event: SyntheticEvent) => {
     const id = barAt(event)?.dataset['change'];
-    return rows.flatMap((row) => row.changes).find((one) => one.id === id);
+    return rows.flatMap((row) => row.changes).find((candidate) => candidate.id === id);
   };
-  const look = async (id: string, planned: { start: string; end: string }) => {
-    if (looked.current === id + planned.start) return;
-    looked.current = id + planned.start;
+  const checkConflicts = async (id: string, planned: { start: string; end: string }) => {
+    if (lastChecked.current === id + planned.start) return;
+    lastChecked.current = id + planned.start;
     const { clashes } = await api.scheduleConflicts(id, undefined, planned);
-    if (looked.current === id + planned.start) setLanding({ start: planned.start, clashes });
+    if (lastChecked.current === id + planned.start) setLanding({ start: planned.start, clashes });
   };
   const save = async (id: string, by: number) => {
     const { fields, title } = await client.fetchQuery({ ...queries.detail(id), staleTime: 0 });
-    const [start, end] = ['start', 'end'].map((name) => fields.find((one) => one.name === name));
+    const [start, end] = ['start', 'end'].map((name) => fields.find((candidate) => candidate.name === name));
     if (typeof start?.value !== 'string' || typeof end?.value !== 'string' || Math.round(by / step) === 0) return;
     const planned = movedBy({ start: start.value, end: end.value }, by, step);
     await saveEdit(client, id, 'edit', [
@@ -60,16 +63,16 @@ export function useMoving(rows: readonly ScheduleRow[], length: number, step: nu
       ...mutationsFor(end, end, planned.end),
     ]);
     toastDone(t, t.changes.moved(title), undo);
-    await look(id, planned);
+    await checkConflicts(id, planned);
   };
-  // Each press of a key goes on from where the one before it ended.
+  // Saves are queued so that each key press starts from the result of the previous one.
   const move = (id: string, by: number) => {
-    saving.current = saving.current.then(() => save(id, by)).catch(toastError);
+    saveQueue.current = saveQueue.current.then(() => save(id, by)).catch(toastError);
   };
-  const letGo = () => {
-    held.current = null;
-    looked.current = '';
-    // The click that ends a drag comes before this.
+  const endDrag = () => {
+    dragStart.current = null;
+    lastChecked.current = '';
+    // Deferred so that the click event that ends a drag still sees the drag state.
     setTimeout(() => {
       setDragged(null);
     });
@@ -79,27 +82,27 @@ export function useMoving(rows: readonly ScheduleRow[], length: number, step: nu
       const change = changeAt(event);
       if (event.button !== 0 || change === undefined || !isMovable(change)) return;
       barAt(event)?.setPointerCapture(event.pointerId);
-      held.current = { change, x: event.clientX, width: barAt(event)?.parentElement?.clientWidth ?? 1 };
+      dragStart.current = { change, x: event.clientX, width: barAt(event)?.parentElement?.clientWidth ?? 1 };
     },
     onPointerMove: (event) => {
-      if (held.current === null) return;
-      const { change, x, width } = held.current;
-      if (dragged === null && Math.abs(event.clientX - x) < slip) return;
+      if (dragStart.current === null) return;
+      const { change, x, width } = dragStart.current;
+      if (dragged === null && Math.abs(event.clientX - x) < dragThresholdPx) return;
       const by = ((event.clientX - x) / width) * length;
       setDragged({ id: change.id, by });
-      look(change.id, movedBy(change, by, step)).catch(toastError);
+      checkConflicts(change.id, movedBy(change, by, step)).catch(toastError);
     },
     onPointerUp: () => {
       if (dragged !== null) move(dragged.id, dragged.by);
-      letGo();
+      endDrag();
     },
-    onPointerCancel: letGo,
+    onPointerCancel: endDrag,
     onKeyDown: (event) => {
       const change = changeAt(event);
-      const side = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
-      if (side === undefined || !event.shiftKey || change === undefined || !isMovable(change)) return;
+      const direction = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
+      if (direction === undefined || !event.shiftKey || change === undefined || !isMovable(change)) return;
       event.preventDefault();
-      move(change.id, side * step);
+      move(change.id, direction * step);
     },
   };
   const forget = () => {

@@ -14,12 +14,12 @@ interface ActionFieldsProps {
   change: ChangeValue;
 }
 
-/** What a rule or a macro does: the part "then" of its file. */
+/** Edits the actions of an automation rule or macro: the "then" section of its file. */
 export function ActionFields({ detail, title, hint, value, change }: ActionFieldsProps) {
   const t = useText();
   const then = groupOf(value, 'then');
-  const put = (name: string, next: unknown) => {
-    change((now) => withValue(now, 'then', withValue(groupOf(now, 'then'), name, next)));
+  const setAction = (name: string, next: unknown) => {
+    change((current) => withValue(current, 'then', withValue(groupOf(current, 'then'), name, next)));
   };
   return (
     <section className={classes.section} aria-label={title}>
@@ -32,10 +32,10 @@ export function ActionFields({ detail, title, hint, value, change }: ActionField
           allowDeselect={false}
           data={[
             { value: '', label: t.automation.stays },
-            ...detail.states.map((one) => ({ value: one.key, label: t.common.word(one.label) })),
+            ...detail.states.map((state) => ({ value: state.key, label: t.common.word(state.label) })),
           ]}
           onChange={(next) => {
-            put('status', next ?? '');
+            setAction('status', next ?? '');
           }}
         />
         <TagsInput
@@ -43,7 +43,7 @@ export function ActionFields({ detail, title, hint, value, change }: ActionField
           label={t.fields.tags}
           value={textsOf(then, 'tags')}
           onChange={(next) => {
-            put('tags', next);
+            setAction('tags', next);
           }}
         />
       </div>
@@ -51,24 +51,24 @@ export function ActionFields({ detail, title, hint, value, change }: ActionField
         detail={detail}
         fields={groupOf(then, 'fields')}
         change={(next) => {
-          change((now) => {
-            const action = groupOf(now, 'then');
-            return withValue(now, 'then', withValue(action, 'fields', next(groupOf(action, 'fields'))));
+          change((current) => {
+            const action = groupOf(current, 'then');
+            return withValue(current, 'then', withValue(action, 'fields', next(groupOf(action, 'fields'))));
           });
         }}
       />
-      <Words
+      <CommitTextarea
         label={t.automation.reply}
         value={textOf(then, 'reply')}
         commit={(text) => {
-          put('reply', text);
+          setAction('reply', text);
         }}
       />
-      <Words
+      <CommitTextarea
         label={t.automation.note}
         value={textOf(then, 'note')}
         commit={(text) => {
-          put('note', text);
+          setAction('note', text);
         }}
       />
       <p className={classes.hint}>{hint}</p>
@@ -76,8 +76,8 @@ export function ActionFields({ detail, title, hint, value, change }: ActionField
   );
 }
 
-/** A longer text that counts when the field is left. */
-function Words({ label, value, commit }: { label: string; value: string; commit: (text: string) => void }) {
+/** A multi-line input that commits its text on blur. */
+function CommitTextarea({ label, value, commit }: { label: string; value: string; commit: (text: string) => void }) {
   const [typed, setTyped] = useState<string | null>(null);
   return (
     <Textarea

@@ -13,17 +13,17 @@ import { Entry } from './CommitInput';
 import classes from './sla.module.css';
 
 const events = ['created', 'changed', 'answered', 'replied', 'quiet'] as const;
-const nothing = 'none';
-const usualKinds = ['incident', 'request'];
+const noValue = 'none';
+const defaultKinds = ['incident', 'request'];
 
-/** A rule: what has to happen, what has to hold, and what is done. */
+/** Edits an automation rule: its triggers, conditions and actions. */
 export function AutomationForm({ value, change }: { value: Group; change: ChangeValue }) {
   const t = useText();
   const german = useLanguage() === 'de';
   const kinds = useQuery(queries.kinds()).data ?? [];
   const state = useQuery(queries.config());
   const set = (name: string, next: unknown) => {
-    change((now) => withValue(now, name, next));
+    change((current) => withValue(current, name, next));
   };
   const chosen = textsOf(value, 'kinds');
   const { detail } = useKind(chosen[0] ?? 'incident');
@@ -43,12 +43,12 @@ export function AutomationForm({ value, change }: { value: Group; change: Change
       <MultiSelect
         size="xs"
         label={t.automation.kinds}
-        value={chosen.length === 0 ? usualKinds : chosen}
+        value={chosen.length === 0 ? defaultKinds : chosen}
         data={kinds
           .filter((kind) => kind.traits.includes('staged'))
           .map((kind) => ({ value: kind.name, label: t.common.word(kind.many) }))}
         onChange={(next) => {
-          set('kinds', [...next].sort().join() === usualKinds.join() ? [] : next);
+          set('kinds', [...next].sort().join() === defaultKinds.join() ? [] : next);
         }}
       />
       <MultiSelect
@@ -58,8 +58,8 @@ export function AutomationForm({ value, change }: { value: Group; change: Change
         value={when}
         data={events.map((event) => ({ value: event, label: t.automation.events[event] }))}
         onChange={(next) => {
-          change((now) => {
-            const changed = withValue(now, 'when', next);
+          change((current) => {
+            const changed = withValue(current, 'when', next);
             if (next.includes('quiet'))
               return textOf(changed, 'after') === '' ? withValue(changed, 'after', '3 working days') : changed;
             return withValue(withValue(changed, 'after', ''), 'calendar', '');
@@ -74,9 +74,9 @@ export function AutomationForm({ value, change }: { value: Group; change: Change
             value={targetShown(textOf(value, 'after'), german)}
             wrong={t.levels.targetBad}
             commit={(text) => {
-              const written = targetOf(text);
-              if (written === null || written === '') return false;
-              set('after', written);
+              const duration = targetOf(text);
+              if (duration === null || duration === '') return false;
+              set('after', duration);
               return true;
             }}
           />
@@ -123,7 +123,7 @@ export function AutomationForm({ value, change }: { value: Group; change: Change
   );
 }
 
-interface PartProps {
+interface RuleSectionProps {
   detail: KindDetail;
   value: Group;
   change: ChangeValue;
@@ -136,17 +136,17 @@ function Conditions({
   name,
   value,
   change,
-}: PartProps & { title: string; hint: string; name: 'if' | 'unless' }) {
+}: RuleSectionProps & { title: string; hint: string; name: 'if' | 'unless' }) {
   const t = useText();
   const conditions = groupOf(value, name);
-  // A field without a value is no condition yet: the file does not have it before it says something.
-  const [begun, setBegun] = useState<string[]>([]);
-  const names = [...new Set([...Object.keys(conditions), ...begun])];
-  const put = (field: string, values: string[]) => {
-    if (values.length > 0) setBegun((all) => all.filter((one) => one !== field));
-    change((now) => {
-      const next = withValue(groupOf(now, name), field, values);
-      return withValue(now, name, Object.keys(next).length === 0 ? '' : next);
+  // Fields that were added but have no value yet. They are not written to the file until they have one.
+  const [pendingFields, setPendingFields] = useState<string[]>([]);
+  const names = [...new Set([...Object.keys(conditions), ...pendingFields])];
+  const setCondition = (field: string, values: string[]) => {
+    if (values.length > 0) setPendingFields((all) => all.filter((item) => item !== field));
+    change((current) => {
+      const next = withValue(groupOf(current, name), field, values);
+      return withValue(current, name, Object.keys(next).length === 0 ? '' : next);
     });
   };
   return (
@@ -154,7 +154,7 @@ function Conditions({
       <h3 className={classes.title}>{title}</h3>
       <p className={classes.hint}>{hint}</p>
       {names.map((field) => {
-        const definition = detail.fields.find((one) => one.name === field);
+        const definition = detail.fields.find((item) => item.name === field);
         const label = fieldLabel(t, field, definition?.label ?? field);
         const choices = definition?.choices ?? [];
         const values = textsOf(conditions, field);
@@ -163,7 +163,7 @@ function Conditions({
           'aria-label': label,
           value: values,
           onChange: (next: string[]) => {
-            put(field, next);
+            setCondition(field, next);
           },
         } as const;
         return (
@@ -174,8 +174,8 @@ function Conditions({
                 {...shared}
                 placeholder={values.length === 0 ? t.automation.choose : ''}
                 data={[
-                  ...choices.map((one) => ({ value: one.key, label: t.common.word(one.label) })),
-                  { value: nothing, label: t.automation.nothing },
+                  ...choices.map((item) => ({ value: item.key, label: t.common.word(item.label) })),
+                  { value: noValue, label: t.automation.nothing },
                 ]}
               />
             ) : (
@@ -184,8 +184,8 @@ function Conditions({
             <Remove
               what={label}
               onClick={() => {
-                setBegun((all) => all.filter((one) => one !== field));
-                put(field, []);
+                setPendingFields((all) => all.filter((item) => item !== field));
+                setCondition(field, []);
               }}
             />
           </div>
@@ -196,7 +196,7 @@ function Conditions({
         filled={false}
         taken={names}
         add={(field) => {
-          setBegun((all) => [...all, field]);
+          setPendingFields((all) => [...all, field]);
         }}
       />
     </section>

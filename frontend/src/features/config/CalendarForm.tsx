@@ -20,7 +20,7 @@ import classes from './sla.module.css';
 import { zoneNames } from '@/lib/zone';
 
 const days = ['monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday', 'sunday'] as const;
-const yearDay = /^(0\d|1[0-2])-([0-2]\d|3[01])$/;
+const monthDayPattern = /^(0\d|1[0-2])-([0-2]\d|3[01])$/;
 
 interface CalendarFormProps {
   value: Group;
@@ -28,11 +28,11 @@ interface CalendarFormProps {
   change: ChangeValue;
 }
 
-/** When a team works: the week, single dates, days closed every year, and what comes of it. */
+/** Edits a business calendar (weekly hours, exception dates and yearly closures) and previews the next opening times. */
 export function CalendarForm({ value, opens, change }: CalendarFormProps) {
   const t = useText();
   const set = (name: string, next: unknown) => {
-    change((now) => withValue(now, name, next));
+    change((current) => withValue(current, name, next));
   };
   const week = groupOf(value, 'week');
   const zone = textOf(value, 'zone');
@@ -71,50 +71,50 @@ export function CalendarForm({ value, opens, change }: CalendarFormProps) {
               commit={(text) => {
                 const hours = hoursOf(text);
                 if (hours === null) return false;
-                change((now) => ({ ...now, week: withValue(groupOf(now, 'week'), day, hours) }));
+                change((current) => ({ ...current, week: withValue(groupOf(current, 'week'), day, hours) }));
                 return true;
               }}
             />
           </div>
         ))}
       </section>
-      <SpecialDays value={value} change={change} />
+      <ExceptionDates value={value} change={change} />
       <YearlyClosures value={value} change={change} />
       <Opens title={t.levels.opens} spans={opens} zone={zone} />
     </>
   );
 }
 
-function SpecialDays({ value, change }: Pick<CalendarFormProps, 'value' | 'change'>) {
+function ExceptionDates({ value, change }: Pick<CalendarFormProps, 'value' | 'change'>) {
   const t = useText();
   const list = groupsOf(value, 'exceptions');
   const edit = (at: number, name: string, next: unknown) => {
-    change((now) => {
-      const all = groupsOf(now, 'exceptions');
-      return { ...now, exceptions: replaced(all, at, withValue(all[at] ?? {}, name, next)) };
+    change((current) => {
+      const all = groupsOf(current, 'exceptions');
+      return { ...current, exceptions: replaced(all, at, withValue(all[at] ?? {}, name, next)) };
     });
   };
   return (
     <section className={classes.section} aria-label={t.levels.special}>
       <h3 className={classes.title}>{t.levels.special}</h3>
-      {list.map((one, i) => {
-        const named = `${textOf(one, 'date')} ${textOf(one, 'name')}`.trim();
+      {list.map((exception, i) => {
+        const itemName = `${textOf(exception, 'date')} ${textOf(exception, 'name')}`.trim();
         return (
-          <div key={`${textOf(one, 'date')}-${String(i)}`} className={classes.special}>
+          <div key={`${textOf(exception, 'date')}-${String(i)}`} className={classes.special}>
             <Entry
-              label={`${t.levels.date}: ${named}`}
+              label={`${t.levels.date}: ${itemName}`}
               type="date"
-              value={textOf(one, 'date')}
+              value={textOf(exception, 'date')}
               commit={(text) => (text === '' ? false : void edit(i, 'date', text))}
             />
             <Entry
-              label={`${t.levels.day}: ${named}`}
-              value={textOf(one, 'name')}
+              label={`${t.levels.day}: ${itemName}`}
+              value={textOf(exception, 'name')}
               commit={(text) => (text === '' ? false : void edit(i, 'name', text))}
             />
             <Entry
-              label={`${t.levels.hours}: ${named}`}
-              value={hoursText(one, 'windows')}
+              label={`${t.levels.hours}: ${itemName}`}
+              value={hoursText(exception, 'windows')}
               placeholder={t.levels.closed}
               wrong={t.levels.hoursBad}
               commit={(text) => {
@@ -124,14 +124,17 @@ function SpecialDays({ value, change }: Pick<CalendarFormProps, 'value' | 'chang
                 return true;
               }}
             />
-            <Remove what={named} name="exceptions" at={i} change={change} />
+            <RemoveItemButton what={itemName} name="exceptions" at={i} change={change} />
           </div>
         );
       })}
       <div className={classes.actions}>
-        <NewDay
+        <NewExceptionRow
           add={(date, name) => {
-            change((now) => ({ ...now, exceptions: [...groupsOf(now, 'exceptions'), { date, name }].sort(byDate) }));
+            change((current) => ({
+              ...current,
+              exceptions: [...groupsOf(current, 'exceptions'), { date, name }].sort(byDate),
+            }));
           }}
         />
         <HolidayFile change={change} />
@@ -142,7 +145,7 @@ function SpecialDays({ value, change }: Pick<CalendarFormProps, 'value' | 'chang
 
 const byDate = (a: Group, b: Group) => textOf(a, 'date').localeCompare(textOf(b, 'date'));
 
-function Remove({ what, name, at, change }: { what: string; name: string; at: number; change: ChangeValue }) {
+function RemoveItemButton({ what, name, at, change }: { what: string; name: string; at: number; change: ChangeValue }) {
   const t = useText();
   return (
     <ActionIcon
@@ -151,11 +154,11 @@ function Remove({ what, name, at, change }: { what: string; name: string; at: nu
       size={24}
       aria-label={t.levels.remove(what)}
       onClick={() => {
-        change((now) =>
+        change((current) =>
           withValue(
-            now,
+            current,
             name,
-            groupsOf(now, name).filter((_one, i) => i !== at),
+            groupsOf(current, name).filter((_one, i) => i !== at),
           ),
         );
       }}
@@ -165,14 +168,14 @@ function Remove({ what, name, at, change }: { what: string; name: string; at: nu
   );
 }
 
-/** A day goes into the file once it has both, a date and a name. */
-function NewDay({ add }: { add: (date: string, name: string) => void }) {
+/** Adds an exception date to the file once both its date and its name are entered. */
+function NewExceptionRow({ add }: { add: (date: string, name: string) => void }) {
   const t = useText();
   const [date, setDate] = useState('');
   const [name, setName] = useState('');
-  const [round, setRound] = useState(0);
+  const [resetKey, setResetKey] = useState(0);
   return (
-    <div className={classes.fresh} key={round}>
+    <div className={classes.fresh} key={resetKey}>
       <Entry label={t.levels.date} type="date" value={date} commit={(text) => void setDate(text)} />
       <Entry label={t.levels.day} placeholder={t.levels.day} value={name} commit={(text) => void setName(text)} />
       <Button
@@ -184,7 +187,7 @@ function NewDay({ add }: { add: (date: string, name: string) => void }) {
           add(date, name);
           setDate('');
           setName('');
-          setRound(round + 1);
+          setResetKey(resetKey + 1);
         }}
       >
         {t.levels.add}
@@ -199,29 +202,29 @@ function YearlyClosures({ value, change }: Pick<CalendarFormProps, 'value' | 'ch
   return (
     <section className={classes.section} aria-label={t.levels.yearly}>
       <h3 className={classes.title}>{t.levels.yearly}</h3>
-      {list.map((one, i) => {
-        const named = textOf(one, 'name');
-        const entry = (name: string, label: string, fits: (text: string) => boolean, wrong: string) => (
+      {list.map((closure, i) => {
+        const itemName = textOf(closure, 'name');
+        const entry = (name: string, label: string, isValid: (text: string) => boolean, errorText: string) => (
           <Entry
-            label={`${label}: ${named}`}
-            value={textOf(one, name)}
-            wrong={wrong}
+            label={`${label}: ${itemName}`}
+            value={textOf(closure, name)}
+            wrong={errorText}
             commit={(text) => {
-              if (!fits(text)) return false;
-              change((now) => {
-                const all = groupsOf(now, 'closures');
-                return { ...now, closures: replaced(all, i, withValue(all[i] ?? {}, name, text)) };
+              if (!isValid(text)) return false;
+              change((current) => {
+                const all = groupsOf(current, 'closures');
+                return { ...current, closures: replaced(all, i, withValue(all[i] ?? {}, name, text)) };
               });
               return true;
             }}
           />
         );
         return (
-          <div key={`${named}-${String(i)}`} className={classes.closure}>
-            {entry('from', t.levels.from, (text) => yearDay.test(text), t.levels.monthDay)}
-            {entry('to', t.levels.to, (text) => yearDay.test(text), t.levels.monthDay)}
+          <div key={`${itemName}-${String(i)}`} className={classes.closure}>
+            {entry('from', t.levels.from, (text) => monthDayPattern.test(text), t.levels.monthDay)}
+            {entry('to', t.levels.to, (text) => monthDayPattern.test(text), t.levels.monthDay)}
             {entry('name', t.levels.day, (text) => text !== '', t.levels.day)}
-            <Remove what={named} name="closures" at={i} change={change} />
+            <RemoveItemButton what={itemName} name="closures" at={i} change={change} />
           </div>
         );
       })}
@@ -231,9 +234,9 @@ function YearlyClosures({ value, change }: Pick<CalendarFormProps, 'value' | 'ch
           variant="default"
           leftSection={<IconPlus size={12} stroke={1.5} aria-hidden />}
           onClick={() => {
-            change((now) => ({
-              ...now,
-              closures: [...groupsOf(now, 'closures'), { from: '12-31', to: '12-31', name: t.levels.closed }],
+            change((current) => ({
+              ...current,
+              closures: [...groupsOf(current, 'closures'), { from: '12-31', to: '12-31', name: t.levels.closed }],
             }));
           }}
         >

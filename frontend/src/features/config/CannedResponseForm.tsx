@@ -8,27 +8,27 @@ import classes from './editors.module.css';
 import { Entry } from './CommitInput';
 import { type ChangeValue, type Group, groupOf, listOf, textOf, textsOf, withValue } from './formValue';
 
-/** What the program fills in when the text is used. */
+/** The placeholders that are filled in when the response is used. */
 const placeholders = ['caller', 'number', 'title', 'service', 'me'] as const;
 
-/** The fields that a record needs to get into a state, by whichever step, and those that the text fills in already. */
+/** Returns the fields required by any transition into a status, plus those that the response already sets. */
 export function fieldsWith(kind: KindDetail | undefined, status: string, filled: Group): string[] {
   const steps = (kind?.states ?? []).flatMap((state) => state.steps.filter((step) => step.to === status));
   return [...new Set([...steps.flatMap((step) => step.required), ...Object.keys(filled)])];
 }
 
-/** A text that people send often, with what else changes when it is sent. */
+/** Edits a canned response and the status, tags and fields that are set when it is sent. */
 export function ReplyForm({ value, change }: { value: Group; change: ChangeValue }) {
   const t = useText();
   const language = useLanguage();
-  const kinds = useAllKinds().filter((one) => one.detail?.traits.includes('discussed') === true);
+  const kinds = useAllKinds().filter((candidate) => candidate.detail?.traits.includes('discussed') === true);
   const kind = textOf(value, 'kind');
-  // A text for every kind goes by the life cycle of those that most people talk on.
-  const detail = kinds.find((one) => one.kind === (kind === '' ? 'incident' : kind))?.detail;
+  // A response for all kinds uses the incident workflow, since most conversations are on incidents.
+  const detail = kinds.find((candidate) => candidate.kind === (kind === '' ? 'incident' : kind))?.detail;
   const status = textOf(value, 'status');
   const fields = groupOf(value, 'fields');
   const set = (name: string, next: unknown) => {
-    change((now) => withValue(now, name, next));
+    change((current) => withValue(current, name, next));
   };
   return (
     <>
@@ -46,14 +46,14 @@ export function ReplyForm({ value, change }: { value: Group; change: ChangeValue
           value={kind}
           data={[
             { value: '', label: t.editors.everyKind },
-            ...kinds.map((one) => ({ value: one.kind, label: one.many[language] })),
+            ...kinds.map((candidate) => ({ value: candidate.kind, label: candidate.many[language] })),
           ]}
           onChange={(next) => {
             set('kind', next ?? '');
           }}
         />
       </div>
-      <Text value={textOf(value, 'text')} commit={(text) => void set('text', text)} />
+      <ResponseTextarea value={textOf(value, 'text')} commit={(text) => void set('text', text)} />
       <Checkbox
         size="xs"
         label={t.editors.note}
@@ -91,10 +91,10 @@ export function ReplyForm({ value, change }: { value: Group; change: ChangeValue
               kind={detail}
               value={textOf(fields, name)}
               commit={(text) => {
-                change((now) => {
-                  const next = withValue(groupOf(now, 'fields'), name, text);
-                  const rest = Object.fromEntries(Object.entries(now).filter(([key]) => key !== 'fields'));
-                  return Object.keys(next).length === 0 ? rest : { ...now, fields: next };
+                change((current) => {
+                  const next = withValue(groupOf(current, 'fields'), name, text);
+                  const rest = Object.fromEntries(Object.entries(current).filter(([key]) => key !== 'fields'));
+                  return Object.keys(next).length === 0 ? rest : { ...current, fields: next };
                 });
               }}
             />
@@ -114,7 +114,7 @@ interface FieldValueProps {
 
 function FieldValue({ name, kind, value, commit }: FieldValueProps) {
   const t = useText();
-  const field = kind?.fields.find((one) => one.name === name || one.name === `own_${name}`);
+  const field = kind?.fields.find((candidate) => candidate.name === name || candidate.name === `own_${name}`);
   const label = fieldLabel(t, name, field?.label ?? name);
   const choices = field?.choices ?? [];
   if (choices.length === 0) return <Entry label={label} visible value={value} commit={(text) => void commit(text)} />;
@@ -132,8 +132,8 @@ function FieldValue({ name, kind, value, commit }: FieldValueProps) {
   );
 }
 
-/** The text itself. It goes into the file once its field is left; what is filled in later stands in it by name. */
-function Text({ value, commit }: { value: string; commit: (text: string) => void }) {
+/** Edits the response text and commits it on blur. The buttons insert placeholders such as {number} at the cursor. */
+function ResponseTextarea({ value, commit }: { value: string; commit: (text: string) => void }) {
   const t = useText();
   const field = useRef<HTMLTextAreaElement>(null);
   const [typed, setTyped] = useState<string | null>(null);
@@ -169,7 +169,7 @@ function Text({ value, commit }: { value: string; commit: (text: string) => void
             key={name}
             size="compact-xs"
             variant="default"
-            // The text keeps the focus, and what is typed in it.
+            // Keeps the focus in the text area, so that the uncommitted text is preserved.
             onMouseDown={(event) => {
               event.preventDefault();
             }}

@@ -2,11 +2,11 @@ import { useText } from '@/state/language';
 import { type ChangeValue, groupsOf, type Group, keyFor, moved, replaced, textOf, withValue } from './formValue';
 import { Items } from './OrderedList';
 
-/** The categories of tickets, in the order in which people choose among them. */
+/** Edits the ticket categories, in the order in which they are offered. */
 export function CategoriesForm({ value, change }: { value: Group; change: ChangeValue }) {
   const t = useText();
   const set = (next: (all: readonly Group[]) => readonly Group[]) => {
-    change((now) => ({ ...now, categories: next(groupsOf(now, 'categories')) }));
+    change((current) => ({ ...current, categories: next(groupsOf(current, 'categories')) }));
   };
   return (
     <Items
@@ -33,7 +33,7 @@ export function CategoriesForm({ value, change }: { value: Group; change: Change
           {
             key: keyFor(
               label,
-              all.map((one) => textOf(one, 'key')),
+              all.map((category) => textOf(category, 'key')),
             ),
             label,
           },

@@ -9,25 +9,25 @@ interface CodeFieldProps {
   describedBy: string;
   text: string;
   onChange: (text: string) => void;
-  /** what is wrong, by line */
+  /** Error messages by line number. */
   wrong: ReadonlyMap<number, string>;
-  /** puts the cursor on a line; asked for again with every new count */
+  /** Selects a line. A new count repeats the jump. */
   jump: { line: number; count: number } | null;
   onSave: () => void;
-  /** Escape was pressed: somebody else takes the focus */
+  /** Called on Escape. The parent must move the focus elsewhere. */
   onLeave: () => void;
 }
 
-/** Plain text with line numbers. Tab inserts spaces, so Escape leaves the field. */
+/** A plain text editor with line numbers. Tab indents, so Escape is the way to leave it by keyboard. */
 export function CodeField({ label, describedBy, text, onChange, wrong, jump, onSave, onLeave }: CodeFieldProps) {
   const numbers = useRef<HTMLDivElement>(null);
   const area = useRef<HTMLTextAreaElement>(null);
   const lines = text.split('\n').length;
-  const jumped = useRef(0);
+  const lastJump = useRef(0);
   useEffect(() => {
     const field = area.current;
-    if (field === null || jump === null || jumped.current === jump.count) return;
-    jumped.current = jump.count;
+    if (field === null || jump === null || lastJump.current === jump.count) return;
+    lastJump.current = jump.count;
     const [from, to] = startOfLine(field.value, jump.line);
     field.focus();
     field.setSelectionRange(from, to);
@@ -39,7 +39,7 @@ export function CodeField({ label, describedBy, text, onChange, wrong, jump, onS
     if (event.key === 'Tab' && !event.ctrlKey && !event.altKey && !event.metaKey) {
       event.preventDefault();
       const edit = (event.shiftKey ? outdent : indent)(field.value, field.selectionStart, field.selectionEnd);
-      replace(field, edit.from, edit.to, edit.text);
+      replaceRange(field, edit.from, edit.to, edit.text);
       field.setSelectionRange(edit.select[0], edit.select[1]);
       onChange(field.value);
     } else if (event.key === 'Escape') {
@@ -74,7 +74,7 @@ export function CodeField({ label, describedBy, text, onChange, wrong, jump, onS
         onChange={(e) => {
           onChange(e.currentTarget.value);
         }}
-        onPaste={keepTabsOut(onChange)}
+        onPaste={pasteWithoutTabs(onChange)}
         onKeyDown={onKeyDown}
         onScroll={(e) => {
           if (numbers.current !== null) numbers.current.scrollTop = e.currentTarget.scrollTop;
@@ -84,20 +84,20 @@ export function CodeField({ label, describedBy, text, onChange, wrong, jump, onS
   );
 }
 
-/** YAML takes no tabs: what is pasted has spaces in their place. */
-function keepTabsOut(onChange: (text: string) => void) {
+/** Returns a paste handler that replaces tabs with spaces, because YAML does not allow tabs. */
+function pasteWithoutTabs(onChange: (text: string) => void) {
   return (event: ClipboardEvent<HTMLTextAreaElement>) => {
     const pasted = event.clipboardData.getData('text/plain');
     if (!pasted.includes('\t')) return;
     event.preventDefault();
     const field = event.currentTarget;
-    replace(field, field.selectionStart, field.selectionEnd, pasted.replaceAll('\t', '  '));
+    replaceRange(field, field.selectionStart, field.selectionEnd, pasted.replaceAll('\t', '  '));
     onChange(field.value);
   };
 }
 
-/** Replaces a part of the text so that the browser's own undo knows of it, where it offers that. */
-function replace(field: HTMLTextAreaElement, from: number, to: number, text: string): void {
+/** Replaces a range of the text, through the browser's undo history where that is supported. */
+function replaceRange(field: HTMLTextAreaElement, from: number, to: number, text: string): void {
   field.setSelectionRange(from, to);
   if (
     typeof document.execCommand === 'function' &&

@@ -3,30 +3,30 @@ import { type KeyboardEvent, useState } from 'react';
 import { isFullDay } from '@/lib/days';
 import { useText } from '@/state/language';
 
-interface EntryProps {
+interface CommitInputProps {
   label: string;
   value: string;
-  /** takes what was typed once the field is left; false refuses it */
+  /** Receives the trimmed text on blur or Enter. Returning false rejects it. */
   commit: (text: string) => boolean | undefined;
   placeholder?: string;
   wrong?: string;
   type?: 'text' | 'date';
-  /** whether the label stands above the field; otherwise only screen readers have it */
+  /** Whether the label is shown above the input. Otherwise only screen readers get it. */
   visible?: boolean;
 }
 
-/** A text that counts when the field is left or Enter is pressed, so that the file does not change with every key. */
-export function Entry({ label, value, commit, placeholder, wrong, type = 'text', visible = false }: EntryProps) {
+/** A text input that commits on blur or Enter, so that the file is not rewritten on every keystroke. */
+export function Entry({ label, value, commit, placeholder, wrong, type = 'text', visible = false }: CommitInputProps) {
   const t = useText();
   const [typed, setTyped] = useState<string | null>(null);
-  const [refused, setRefused] = useState(false);
-  const done = () => {
+  const [rejected, setRejected] = useState(false);
+  const commitTyped = () => {
     if (typed === null) return;
     const text = typed.trim();
-    const shortYear = type === 'date' && text !== '' && !isFullDay(text);
-    const bad = shortYear || (text !== value && commit(text) === false);
-    setRefused(bad);
-    if (!bad) setTyped(null);
+    const incompleteDate = type === 'date' && text !== '' && !isFullDay(text);
+    const invalid = incompleteDate || (text !== value && commit(text) === false);
+    setRejected(invalid);
+    if (!invalid) setTyped(null);
   };
   return (
     <TextInput
@@ -38,14 +38,14 @@ export function Entry({ label, value, commit, placeholder, wrong, type = 'text',
       placeholder={placeholder}
       autoComplete="off"
       spellCheck={false}
-      error={refused ? (wrong ?? (type === 'date' ? t.common.notDate : undefined)) : undefined}
+      error={rejected ? (wrong ?? (type === 'date' ? t.common.notDate : undefined)) : undefined}
       onChange={(event) => {
         setTyped(event.currentTarget.value);
-        setRefused(false); // now, and not when the field is left: what somebody clicks on then must not move
+        setRejected(false); // Not on blur, which would shift the layout under a click.
       }}
-      onBlur={done}
+      onBlur={commitTyped}
       onKeyDown={(event: KeyboardEvent) => {
-        if (event.key === 'Enter') done();
+        if (event.key === 'Enter') commitTyped();
       }}
     />
   );

@@ -17,31 +17,31 @@ export type ConfigTab = 'files' | 'changes' | 'history' | 'runbooks';
 const tabs: readonly ConfigTab[] = ['files', 'changes', 'history', 'runbooks'];
 
 interface ConfigScreenProps {
-  /** the open file, or the open runbook */
+  /** The path of the open file or runbook. */
   file: string;
   tab: string;
   go: (to: { file?: string; tab?: string }) => void;
 }
 
-/** Where a problem is, asked for once more with every click. */
+/** A request to jump to a line of a file. The count increases with every click, so that the same jump can be repeated. */
 export interface Jump {
   file: string;
   line: number;
   count: number;
 }
 
-/** The configuration and the runbooks: a repository with a draft on top. */
+/** The configuration screen: the files and runbooks of the configuration repository, the draft and the version history. */
 export function ConfigScreen({ file, tab, go }: ConfigScreenProps) {
   const query = useQuery(queries.config());
   const t = useText();
   const [jump, setJump] = useState<Jump | null>(null);
   const [outcome, setOutcome] = useState<Publication | null>(null);
-  const shown = tabs.find((one) => one === tab) ?? 'files';
+  const activeTab = tabs.find((candidate) => candidate === tab) ?? 'files';
   const open = (path: string, line = 0) => {
     if (line > 0) setJump((before) => ({ file: path, line, count: (before?.count ?? 0) + 1 }));
     go({ file: path });
   };
-  const show = (next: ConfigTab) => {
+  const showTab = (next: ConfigTab) => {
     go(next === 'files' ? {} : { tab: next });
   };
   const state = query.data;
@@ -50,10 +50,10 @@ export function ConfigScreen({ file, tab, go }: ConfigScreenProps) {
       title={t.config.title}
       bare
       actions={
-        state !== undefined && state.draft.changed > 0 && shown !== 'changes' ? (
+        state !== undefined && state.draft.changed > 0 && activeTab !== 'changes' ? (
           <Button
             onClick={() => {
-              show('changes');
+              showTab('changes');
             }}
           >
             {t.config.review}
@@ -62,13 +62,13 @@ export function ConfigScreen({ file, tab, go }: ConfigScreenProps) {
       }
     >
       <Loaded query={query}>
-        {(now) => (
+        {(status) => (
           <>
-            <Status state={now} />
+            <PublicationStatus state={status} />
             <Tabs
-              value={shown}
+              value={activeTab}
               onChange={(next) => {
-                show(tabs.find((one) => one === next) ?? 'files');
+                showTab(tabs.find((candidate) => candidate === next) ?? 'files');
               }}
               className={classes.tabs ?? ''}
             >
@@ -76,30 +76,30 @@ export function ConfigScreen({ file, tab, go }: ConfigScreenProps) {
                 <Tabs.Tab value="files">{t.config.files}</Tabs.Tab>
                 <Tabs.Tab value="changes">
                   {t.config.changes}
-                  {now.draft.changed > 0 && <span className={classes.count}>{now.draft.changed}</span>}
+                  {status.draft.changed > 0 && <span className={classes.count}>{status.draft.changed}</span>}
                 </Tabs.Tab>
                 <Tabs.Tab value="history">{t.config.history}</Tabs.Tab>
                 <Tabs.Tab value="runbooks">{t.config.runbooks}</Tabs.Tab>
               </Tabs.List>
               <Tabs.Panel value="files" className={classes.panel ?? ''}>
-                <Files state={now} file={file} open={open} jump={jump} />
+                <Files state={status} file={file} open={open} jump={jump} />
               </Tabs.Panel>
               <Tabs.Panel value="changes" className={classes.scroll ?? ''}>
                 <Changes
-                  state={now}
+                  state={status}
                   outcome={outcome}
                   setOutcome={setOutcome}
                   open={open}
                   openFiles={() => {
-                    show('files');
+                    showTab('files');
                   }}
                 />
               </Tabs.Panel>
               <Tabs.Panel value="history" className={classes.panel ?? ''}>
                 <History
-                  state={now}
+                  state={status}
                   openChanges={() => {
-                    show('changes');
+                    showTab('changes');
                   }}
                 />
               </Tabs.Panel>
@@ -120,7 +120,7 @@ export function ConfigScreen({ file, tab, go }: ConfigScreenProps) {
   );
 }
 
-function Status({ state }: { state: ConfigStatus }) {
+function PublicationStatus({ state }: { state: ConfigStatus }) {
   const t = useText();
   const by = state.by ?? '';
   return (

@@ -11,7 +11,7 @@ import classes from './config.module.css';
 
 type Mode = 'inline' | 'beside';
 
-/** What differs between two versions; without `to` between a version and the draft. */
+/** Shows the diff between two versions, or between a version and the draft if `to` is empty. */
 export function Difference({ from, to }: { from: string; to: string }) {
   const t = useText();
   const query = useQuery(queries.configDiff(from, to));
@@ -42,7 +42,7 @@ export function Difference({ from, to }: { from: string; to: string }) {
               ]}
             />
             {files.map((file) => (
-              <FileDifference key={file.path} file={file} mode={mode} />
+              <FileDiff key={file.path} file={file} mode={mode} />
             ))}
           </div>
         )
@@ -51,7 +51,7 @@ export function Difference({ from, to }: { from: string; to: string }) {
   );
 }
 
-function FileDifference({ file, mode }: { file: ConfigFileDiff; mode: Mode }) {
+function FileDiff({ file, mode }: { file: ConfigFileDiff; mode: Mode }) {
   const t = useText();
   const { added, removed } = tally(file.lines);
   const status = (t.config.status as Record<string, string>)[file.status] ?? file.status;
@@ -68,9 +68,9 @@ function FileDifference({ file, mode }: { file: ConfigFileDiff; mode: Mode }) {
           <tbody>
             {stretches(file.lines).map((stretch, i) =>
               stretch.folded ? (
-                <Folded key={i} lines={stretch.lines} mode={mode} />
+                <CollapsedLines key={i} lines={stretch.lines} mode={mode} />
               ) : (
-                <Lines key={i} lines={stretch.lines} mode={mode} />
+                <DiffLines key={i} lines={stretch.lines} mode={mode} />
               ),
             )}
           </tbody>
@@ -80,10 +80,10 @@ function FileDifference({ file, mode }: { file: ConfigFileDiff; mode: Mode }) {
   );
 }
 
-function Folded({ lines, mode }: { lines: ConfigDiffLine[]; mode: Mode }) {
+function CollapsedLines({ lines, mode }: { lines: ConfigDiffLine[]; mode: Mode }) {
   const t = useText();
   const [open, setOpen] = useState(false);
-  if (open) return <Lines lines={lines} mode={mode} />;
+  if (open) return <DiffLines lines={lines} mode={mode} />;
   return (
     <tr>
       <td colSpan={4} className={classes.diffFold}>
@@ -100,7 +100,7 @@ function Folded({ lines, mode }: { lines: ConfigDiffLine[]; mode: Mode }) {
   );
 }
 
-function Lines({ lines, mode }: { lines: ConfigDiffLine[]; mode: Mode }) {
+function DiffLines({ lines, mode }: { lines: ConfigDiffLine[]; mode: Mode }) {
   if (mode === 'inline') {
     return lines.map((line, i) => (
       <tr key={i} data-op={line.op}>
@@ -113,13 +113,13 @@ function Lines({ lines, mode }: { lines: ConfigDiffLine[]; mode: Mode }) {
   }
   return beside(lines).map((pair, i) => (
     <tr key={i}>
-      <Half line={pair.left} side="old" />
-      <Half line={pair.right} side="new" />
+      <DiffCells line={pair.left} side="old" />
+      <DiffCells line={pair.right} side="new" />
     </tr>
   ));
 }
 
-function Half({ line, side }: { line: ConfigDiffLine | null; side: 'old' | 'new' }) {
+function DiffCells({ line, side }: { line: ConfigDiffLine | null; side: 'old' | 'new' }) {
   return (
     <Fragment>
       <td className={classes.diffNumber} data-op={line?.op}>

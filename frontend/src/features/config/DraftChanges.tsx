@@ -17,7 +17,7 @@ import { Effects } from './DraftImpact';
 import { NoticeList, ProblemList } from './ProblemList';
 import { PublishOutcome } from './PublishOutcome';
 
-interface ChangesProps {
+interface DraftChangesProps {
   state: ConfigStatus;
   outcome: Publication | null;
   setOutcome: (outcome: Publication | null) => void;
@@ -25,8 +25,8 @@ interface ChangesProps {
   openFiles: () => void;
 }
 
-/** The draft beside what is in force, and publishing it. */
-export function Changes({ state, outcome, setOutcome, open, openFiles }: ChangesProps) {
+/** Compares the draft with the published configuration and offers to publish or discard it. */
+export function Changes({ state, outcome, setOutcome, open, openFiles }: DraftChangesProps) {
   const t = useText();
   const changed = state.draft.changed > 0;
   return (
@@ -65,14 +65,14 @@ export function Changes({ state, outcome, setOutcome, open, openFiles }: Changes
   );
 }
 
-function PublishForm({ state, setOutcome }: Pick<ChangesProps, 'state' | 'setOutcome'>) {
+function PublishForm({ state, setOutcome }: Pick<DraftChangesProps, 'state' | 'setOutcome'>) {
   const t = useText();
   const client = useQueryClient();
-  const may = useMay('config.publish');
+  const canPublish = useMay('config.publish');
   const message = useDraftText('config/message', '');
-  const [tried, setTried] = useState(false);
+  const [submitted, setSubmitted] = useState(false);
   const blank = message.text.trim() === '';
-  const wrong = state.problems.length > 0;
+  const hasProblems = state.problems.length > 0;
   const refresh = () => void client.invalidateQueries({ queryKey: keys.configAll });
   const publish = useMutation({
     mutationFn: () => api.publish(message.text.trim()),
@@ -86,12 +86,12 @@ function PublishForm({ state, setOutcome }: Pick<ChangesProps, 'state' | 'setOut
   const discard = useMutation({ mutationFn: () => api.discard(), onError: toastError, onSettled: refresh });
   const submit = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
-    setTried(true);
+    setSubmitted(true);
     if (!blank && !publish.isPending) publish.mutate();
   };
   return (
     <form onSubmit={submit} noValidate className={classes.publish}>
-      {may && (
+      {canPublish && (
         <TextInput
           label={t.config.message}
           description={t.config.messageHint}
@@ -100,17 +100,17 @@ function PublishForm({ state, setOutcome }: Pick<ChangesProps, 'state' | 'setOut
           onChange={(e) => {
             message.set(e.currentTarget.value);
           }}
-          error={tried && blank ? t.config.messageMissing : undefined}
+          error={submitted && blank ? t.config.messageMissing : undefined}
         />
       )}
-      {!may && <p className={classes.hint}>{t.config.notAllowed}</p>}
+      {!canPublish && <p className={classes.hint}>{t.config.notAllowed}</p>}
       <div className={classes.publishActions}>
-        {may && (
-          <Button type="submit" loading={publish.isPending} disabled={wrong}>
+        {canPublish && (
+          <Button type="submit" loading={publish.isPending} disabled={hasProblems}>
             {t.config.publishTo}
           </Button>
         )}
-        {may && wrong && <span className="muted">{t.config.fixFirst}</span>}
+        {canPublish && hasProblems && <span className="muted">{t.config.fixFirst}</span>}
         <ConfirmButton
           label={t.config.discard}
           sentence={t.config.discardSure(state.draft.changed)}

@@ -6,26 +6,26 @@ import { useLanguage, useText } from '@/state/language';
 import { Ago } from '@/ui/RelativeTime';
 import classes from './sla.module.css';
 
-interface EffectsProps {
+interface DraftImpactProps {
   path?: string;
   text?: string;
-  /** the file has mistakes */
+  /** Whether the file has validation errors. */
   wrong: boolean;
-  /** what the file still lacks, in words; it is one that was only begun */
+  /** A hint about what to enter, shown for a new file that is still empty. */
   lacks?: string;
-  /** whether that is known of the text as it is now */
+  /** Whether the validation result belongs to the current text. */
   settled?: boolean;
 }
 
-/** What the draft would change for open tickets, with one file as it is typed. */
-export function Effects({ path = '', text = '', wrong, lacks = '', settled = true }: EffectsProps) {
+/** Previews how the draft would change the due dates of open tickets. If a path is given, `text` replaces that file. */
+export function Effects({ path = '', text = '', wrong, lacks = '', settled = true }: DraftImpactProps) {
   const t = useText();
   const state = useQuery(queries.config());
   const broken = wrong || (state.data?.problems ?? []).some((problem) => problem.file !== path);
-  // Looking at all takes a while, so it holds for the text that it was asked for.
-  const [allFor, setAllFor] = useState<string | null>(null);
+  // Checking all tickets is slow, so the request applies only to the text for which it was made.
+  const [fullScanText, setFullScanText] = useState<string | null>(null);
   const query = useQuery({
-    ...queries.configEffects(state.data?.commit ?? '', path, text, allFor === text),
+    ...queries.configEffects(state.data?.commit ?? '', path, text, fullScanText === text),
     enabled: settled && !broken && state.data !== undefined,
     placeholderData: keepPreviousData,
     gcTime: 60_000,
@@ -59,7 +59,7 @@ export function Effects({ path = '', text = '', wrong, lacks = '', settled = tru
             variant="default"
             loading={query.isFetching}
             onClick={() => {
-              setAllFor(text);
+              setFullScanText(text);
             }}
           >
             {t.levels.lookAtAll(effects.tickets + effects.left + (past?.tickets ?? 0) + (past?.left ?? 0))}
@@ -76,13 +76,13 @@ export function Effects({ path = '', text = '', wrong, lacks = '', settled = tru
             </tr>
           </thead>
           <tbody>
-            {examples.map((one) => (
-              <tr key={one.id}>
+            {examples.map((example) => (
+              <tr key={example.id}>
                 <td>
-                  <span className="faint">{one.number}</span> {one.title}
+                  <span className="faint">{example.number}</span> {example.title}
                 </td>
-                <td>{one.before === null ? t.levels.never : <Ago at={one.before} />}</td>
-                <td>{one.after === null ? t.levels.never : <Ago at={one.after} />}</td>
+                <td>{example.before === null ? t.levels.never : <Ago at={example.before} />}</td>
+                <td>{example.after === null ? t.levels.never : <Ago at={example.after} />}</td>
               </tr>
             ))}
           </tbody>

@@ -8,7 +8,7 @@ import { Ago } from '@/ui/RelativeTime';
 import { usePathOf } from '@/records/kinds';
 import classes from './sla.module.css';
 
-/** What a rule would have done to the records that are here. It is asked for, because it reads their histories. */
+/** Shows what an automation rule would have done to the local records. It runs only on request, because it reads their histories. */
 export function Rehearsal({ path, text, wrong }: { path: string; text: string; wrong: boolean }) {
   const t = useText();
   const pathOf = usePathOf();
@@ -16,7 +16,7 @@ export function Rehearsal({ path, text, wrong }: { path: string; text: string; w
     mutationFn: (all: boolean) => api.dryRunAutomation({ path, text, all }),
     onError: toastError,
   });
-  const seen = run.data;
+  const result = run.data;
   return (
     <section className={classes.section} aria-label={t.automation.rehearsal}>
       <h3 className={classes.title}>{t.automation.rehearsal}</h3>
@@ -33,7 +33,7 @@ export function Rehearsal({ path, text, wrong }: { path: string; text: string; w
         >
           {t.automation.rehearse}
         </Button>
-        {seen !== undefined && seen.left > 0 && (
+        {result !== undefined && result.left > 0 && (
           <Button
             size="compact-xs"
             variant="default"
@@ -42,28 +42,28 @@ export function Rehearsal({ path, text, wrong }: { path: string; text: string; w
               run.mutate(true);
             }}
           >
-            {t.levels.lookAtAll(seen.records + seen.left)}
+            {t.levels.lookAtAll(result.records + result.left)}
           </Button>
         )}
       </div>
-      {seen !== undefined && (
+      {result !== undefined && (
         <p role="status">
-          {t.automation.met(seen.met, seen.records)} {seen.left > 0 && t.automation.left(seen.left)}
+          {t.automation.met(result.met, result.records)} {result.left > 0 && t.automation.left(result.left)}
         </p>
       )}
-      {seen !== undefined && seen.examples.length > 0 && (
+      {result !== undefined && result.examples.length > 0 && (
         <table className={classes.table}>
           <tbody>
-            {seen.examples.map((one) => (
-              <tr key={one.id}>
+            {result.examples.map((example) => (
+              <tr key={example.id}>
                 <td>
-                  <Link to={pathOf(one)}>
-                    <span className="faint">{one.number}</span> {one.title}
+                  <Link to={pathOf(example)}>
+                    <span className="faint">{example.number}</span> {example.title}
                   </Link>
                 </td>
-                <td>{one.times > 1 && t.automation.times(one.times)}</td>
+                <td>{example.times > 1 && t.automation.times(example.times)}</td>
                 <td>
-                  <Ago at={one.at} />
+                  <Ago at={example.at} />
                 </td>
               </tr>
             ))}

@@ -17,17 +17,17 @@ import {
 import { NewItem, Order } from './OrderedList';
 import { choicesCalled, freshField, isOwnType, ownTypes, withType } from './customFields';
 
-/** Fields that an organisation adds to its records, and to which of them. */
+/** Edits a set of custom fields and the kinds of record that get them. */
 export function FieldsForm({ value, change }: { value: Group; change: ChangeValue }) {
   const t = useText();
   const language = useLanguage();
   const kinds = useAllKinds()
-    .filter((one) => one.detail?.may.create === true)
-    .map((one) => ({ value: one.kind, label: one.many[language] }));
+    .filter((item) => item.detail?.may.create === true)
+    .map((item) => ({ value: item.kind, label: item.many[language] }));
   const chosen = textsOf(value, 'kinds');
   const fields = groupsOf(value, 'fields');
   const set = (next: (all: readonly Group[]) => readonly Group[]) => {
-    change((now) => ({ kinds: [], ...now, fields: next(groupsOf(now, 'fields')) }));
+    change((current) => ({ kinds: [], ...current, fields: next(groupsOf(current, 'fields')) }));
   };
   return (
     <>
@@ -35,10 +35,10 @@ export function FieldsForm({ value, change }: { value: Group; change: ChangeValu
         size="xs"
         label={t.editors.fieldsOf}
         searchable
-        data={[...kinds, ...chosen.filter((kind) => !kinds.some((one) => one.value === kind))]}
+        data={[...kinds, ...chosen.filter((kind) => !kinds.some((item) => item.value === kind))]}
         value={chosen}
         onChange={(next) => {
-          change((now) => ({ fields: [], ...now, kinds: next }));
+          change((current) => ({ fields: [], ...current, kinds: next }));
         }}
       />
       <section className={classes.section} aria-label={t.editors.fields}>
@@ -47,7 +47,7 @@ export function FieldsForm({ value, change }: { value: Group; change: ChangeValu
         <ol className={classes.items}>
           {fields.map((field, i) => (
             <li key={textOf(field, 'key')} className={classes.section}>
-              <OwnField
+              <CustomFieldEditor
                 field={field}
                 kinds={kinds}
                 change={(next) => {
@@ -76,7 +76,7 @@ export function FieldsForm({ value, change }: { value: Group; change: ChangeValu
               ...all,
               freshField(
                 label,
-                all.map((one) => textOf(one, 'key')),
+                all.map((item) => textOf(item, 'key')),
               ),
             ]);
           }}
@@ -86,35 +86,35 @@ export function FieldsForm({ value, change }: { value: Group; change: ChangeValu
   );
 }
 
-interface OwnFieldProps {
+interface CustomFieldEditorProps {
   field: Group;
   kinds: { value: string; label: string }[];
   change: (next: (field: Group) => Group) => void;
 }
 
-function OwnField({ field, kinds, change }: OwnFieldProps) {
+function CustomFieldEditor({ field, kinds, change }: CustomFieldEditorProps) {
   const t = useText();
-  const named = textOf(field, 'label');
+  const fieldName = textOf(field, 'label');
   const type = textOf(field, 'type');
   const set = (name: string, next: unknown) => {
-    change((now) => withValue(now, name, next));
+    change((current) => withValue(current, name, next));
   };
   return (
     <>
-      <div className={classes.pair} role="group" aria-label={named}>
+      <div className={classes.pair} role="group" aria-label={fieldName}>
         <Entry
-          label={`${t.levels.name}: ${named}`}
-          value={named}
+          label={`${t.levels.name}: ${fieldName}`}
+          value={fieldName}
           commit={(text) => (text === '' ? false : void set('label', text))}
         />
         <Select
           size="xs"
-          aria-label={t.editors.holds(named)}
+          aria-label={t.editors.holds(fieldName)}
           allowDeselect={false}
           value={type}
-          data={ownTypes.map((one) => ({ value: one, label: t.editors.ownTypes[one] }))}
+          data={ownTypes.map((item) => ({ value: item, label: t.editors.ownTypes[item] }))}
           onChange={(next) => {
-            if (next !== null && isOwnType(next)) change((now) => withType(now, next));
+            if (next !== null && isOwnType(next)) change((current) => withType(current, next));
           }}
         />
       </div>
@@ -123,10 +123,10 @@ function OwnField({ field, kinds, change }: OwnFieldProps) {
           label={t.editors.choices}
           visible
           value={groupsOf(field, 'choices')
-            .map((one) => textOf(one, 'label'))
+            .map((item) => textOf(item, 'label'))
             .join(', ')}
           commit={(text) => {
-            change((now) => withValue(now, 'choices', choicesCalled(now, listOf(text))));
+            change((current) => withValue(current, 'choices', choicesCalled(current, listOf(text))));
             return true;
           }}
         />

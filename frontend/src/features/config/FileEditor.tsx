@@ -16,15 +16,15 @@ import classes from './config.module.css';
 import { FileForm, hasForm } from './FileForm';
 import levels from './sla.module.css';
 
-/** Text that is typed and not saved, with what it began from. */
-interface Typed {
+/** Unsaved text, with the version of the file on which it is based. */
+interface UnsavedText {
   text: string;
-  /** the commit and the text that its author saw */
+  /** The commit at which editing began; `from` is the file's text at that time. */
   base: string;
   from: string;
 }
 
-function isTyped(value: unknown): value is Typed | null {
+function isUnsavedText(value: unknown): value is UnsavedText | null {
   if (value === null) return true;
   return (
     typeof value === 'object' &&
@@ -38,7 +38,7 @@ export const draftKey = (path: string): string => draftStart + path;
 
 interface FileEditorProps {
   path: string;
-  /** whether the draft has this file; otherwise it begins empty */
+  /** Whether the file exists in the draft. If not, the editor starts a new file. */
   exists: boolean;
   problems: readonly ConfigProblem[];
   jump: { line: number; count: number } | null;
@@ -47,19 +47,19 @@ interface FileEditorProps {
   open: (path: string) => void;
 }
 
-/** One file of the draft. What is typed stays on this device until it is saved. */
+/** Edits one file of the draft. Typed text stays on this device until it is saved. */
 export function FileEditor(props: FileEditorProps) {
   const query = useQuery({ ...queries.configFile(props.path), enabled: props.exists });
-  const shape = useQuery(queries.configOutline(props.path));
+  const outline = useQuery(queries.configOutline(props.path));
   if (props.exists) return <Loaded query={query}>{(file) => <Editor {...props} file={file} begin="" />}</Loaded>;
   return (
-    <Loaded query={shape}>
+    <Loaded query={outline}>
       {({ begin }) => <Editor {...props} file={{ path: props.path, text: '', commit: '' }} begin={begin} />}
     </Loaded>
   );
 }
 
-function useSaving(path: string, after: () => void) {
+function useSaveFile(path: string, onSaved: () => void) {
   const t = useText();
   const client = useQueryClient();
   return useMutation({
@@ -77,7 +77,7 @@ function useSaving(path: string, after: () => void) {
         old === undefined ? old : { ...old, problems: problems ?? [], notices: notices ?? [] },
       );
       void client.invalidateQueries({ queryKey: keys.configAll });
-      after();
+      onSaved();
       if (text === '') toast({ tone: 'good', sentence: t.config.removed });
       else if ((problems ?? []).length === 0) toast({ tone: 'good', sentence: t.config.saved });
     },
@@ -85,8 +85,8 @@ function useSaving(path: string, after: () => void) {
   });
 }
 
-/** What a file may contain, also one that is yet to be written. */
-function FileShape({ path }: { path: string }) {
+/** Describes the schema of a file, which need not exist yet. */
+function FileSchema({ path }: { path: string }) {
   const t = useText();
   const { data } = useQuery(queries.configOutline(path));
   if (data === undefined || data.means === '') return null;
@@ -101,7 +101,7 @@ function FileShape({ path }: { path: string }) {
 
 interface EditorProps extends FileEditorProps {
   file: ConfigFile;
-  /** what a new file says before anybody types */
+  /** The initial text of a new file. */
   begin: string;
 }
 
@@ -109,11 +109,11 @@ function Editor({ file, begin, exists, problems, jump, onUnsaved, onRemoved, ope
   const t = useText();
   const keysId = useId();
   const bar = useRef<HTMLDivElement>(null);
-  const [typed, setTyped, forget] = useDraft<Typed | null>(draftKey(file.path), null, isTyped);
+  const [typed, setTyped, discardUnsaved] = useDraft<UnsavedText | null>(draftKey(file.path), null, isUnsavedText);
   const text = typed?.text ?? (exists ? file.text : begin);
   const dirty = text !== file.text;
-  const movedOn = dirty && typed !== null && typed.from !== file.text;
-  const saving = useSaving(file.path, forget);
+  const changedElsewhere = dirty && typed !== null && typed.from !== file.text;
+  const saving = useSaveFile(file.path, discardUnsaved);
   useEffect(() => {
     onUnsaved(file.path, dirty);
   }, [onUnsaved, file.path, dirty]);
@@ -137,16 +137,19 @@ function Editor({ file, begin, exists, problems, jump, onUnsaved, onRemoved, ope
         },
       );
   };
-  const wrong = new Map<number, string>();
+  const errorsByLine = new Map<number, string>();
   for (const { line, what } of problems)
-    wrong.set(line, [wrong.get(line), t.config.found(what)].filter((one) => one !== undefined).join(' '));
+    errorsByLine.set(
+      line,
+      [errorsByLine.get(line), t.config.found(what)].filter((message) => message !== undefined).join(' '),
+    );
   const code = (
     <CodeField
       label={t.config.editorLabel(file.path)}
       describedBy={keysId}
       text={text}
       onChange={write}
-      wrong={wrong}
+      wrong={errorsByLine}
       jump={jump}
       onSave={save}
       onLeave={() => {
@@ -176,7 +179,7 @@ function Editor({ file, begin, exists, problems, jump, onUnsaved, onRemoved, ope
             />
           )}
           {dirty && typed !== null && (
-            <Button variant="subtle" color="gray" onClick={forget}>
+            <Button variant="subtle" color="gray" onClick={discardUnsaved}>
               {t.config.revertText}
             </Button>
           )}
@@ -185,10 +188,10 @@ function Editor({ file, begin, exists, problems, jump, onUnsaved, onRemoved, ope
           </Button>
         </span>
       </div>
-      {movedOn && (
+      {changedElsewhere && (
         <div className={classes.notice} role="alert">
           <span>{t.config.movedOn}</span>
-          <Button size="compact-sm" variant="default" onClick={forget}>
+          <Button size="compact-sm" variant="default" onClick={discardUnsaved}>
             {t.config.useTheirs}
           </Button>
           <Button
@@ -227,7 +230,7 @@ function Editor({ file, begin, exists, problems, jump, onUnsaved, onRemoved, ope
           <Preview text={text} />
         </section>
       ) : (
-        <FileShape path={file.path} />
+        <FileSchema path={file.path} />
       )}
     </div>
   );

@@ -30,15 +30,15 @@ interface FormProps {
   open: (path: string) => void;
 }
 
-interface KnownForm {
+interface FormDefinition {
   fits: RegExp;
   show: ComponentType<FormProps>;
-  /** whether it may change when tickets are due */
+  /** Set if the file can affect the due dates of tickets. */
   due?: true;
 }
 
-/** The files that people change often, each with the form that stands beside its text. */
-const forms: readonly KnownForm[] = [
+/** The frequently edited files, each with the form that is shown beside its text. */
+const forms: readonly FormDefinition[] = [
   {
     fits: /^calendars\/[^/]+\.yaml$/,
     show: ({ form, change }) => <CalendarForm value={form.value} opens={form.opens ?? []} change={change} />,
@@ -88,10 +88,10 @@ const forms: readonly KnownForm[] = [
   },
 ];
 
-const formOf = (path: string): KnownForm | undefined => forms.find((form) => form.fits.test(path));
+const findForm = (path: string): FormDefinition | undefined => forms.find((form) => form.fits.test(path));
 
-/** Whether a file has a form beside its text. */
-export const hasForm = (path: string): boolean => formOf(path) !== undefined;
+/** Reports whether a file can be edited with a form. */
+export const hasForm = (path: string): boolean => findForm(path) !== undefined;
 
 interface FileFormProps {
   path: string;
@@ -100,43 +100,43 @@ interface FileFormProps {
   open: (path: string) => void;
 }
 
-/** A file as a form. The text beside it is what counts: each change is written into it, and comments stay. */
+/** Edits a file through a form. The text remains the source of truth: every edit is written into it, preserving its comments. */
 export function FileForm({ path, text, write, open }: FileFormProps) {
   const t = useText();
   const client = useQueryClient();
   const query = useQuery({ ...queries.configForm(path, text), placeholderData: keepPreviousData, gcTime: 60_000 });
   const latest = useRef(text);
-  const waiting = useRef(Promise.resolve());
+  const editQueue = useRef(Promise.resolve());
   useEffect(() => {
     latest.current = text;
   }, [text]);
   const change: ChangeValue = (next) => {
-    const step = async () => {
-      const now = await client.fetchQuery({ ...queries.configForm(path, latest.current), staleTime: Infinity });
-      const form = await api.configForm({ path, text: latest.current, value: { ...next(now.value) } });
+    const applyEdit = async () => {
+      const current = await client.fetchQuery({ ...queries.configForm(path, latest.current), staleTime: Infinity });
+      const form = await api.configForm({ path, text: latest.current, value: { ...next(current.value) } });
       latest.current = form.text;
       client.setQueryData(keys.configForm(path, form.text), form);
       write(form.text);
     };
-    waiting.current = waiting.current.then(step).catch(toastError);
+    editQueue.current = editQueue.current.then(applyEdit).catch(toastError);
   };
   const form = query.data;
-  const known = formOf(path);
-  if (form === undefined || known === undefined) return <div className={classes.form} />;
+  const definition = findForm(path);
+  if (form === undefined || definition === undefined) return <div className={classes.form} />;
   const readable = Object.keys(form.value).length > 0 || text.trim() === '';
   const problems = form.problems ?? [];
   return (
     <div className={classes.form} role="group" aria-label={t.levels.form}>
       {!readable && <p className={classes.hint}>{t.levels.unreadable}</p>}
-      {readable && <known.show path={path} form={form} change={change} open={open} />}
-      {readable && known.due === undefined && problems.length > 0 && text.trim() !== '' && (
+      {readable && <definition.show path={path} form={form} change={change} open={open} />}
+      {readable && definition.due === undefined && problems.length > 0 && text.trim() !== '' && (
         <ul className={classes.wrong} aria-label={t.editors.wrong}>
           {problems.map((problem) => (
             <li key={`${String(problem.line)} ${problem.what}`}>{t.config.found(problem.what)}</li>
           ))}
         </ul>
       )}
-      {known.due === true && (
+      {definition.due === true && (
         <Effects
           path={path}
           text={text}

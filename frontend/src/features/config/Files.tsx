@@ -21,13 +21,13 @@ interface FilesProps {
   jump: Jump | null;
 }
 
-/** The files by folder, the open one beside them, and what is wrong below. */
+/** The Files tab: the file tree, the editor for the open file, and the validation problems and notices. */
 export function Files({ state, file, open, jump }: FilesProps) {
   const t = useText();
   const [unsaved, setUnsaved] = useState<ReadonlySet<string>>(
-    () => new Set(draftsOf(draftStart).map((one) => one.key)),
+    () => new Set(draftsOf(draftStart).map((draft) => draft.key)),
   );
-  const noteUnsaved = useCallback((path: string, dirty: boolean) => {
+  const trackUnsaved = useCallback((path: string, dirty: boolean) => {
     setUnsaved((before) => {
       const key = draftKey(path);
       if (before.has(key) === dirty) return before;
@@ -53,10 +53,10 @@ export function Files({ state, file, open, jump }: FilesProps) {
           <FileEditor
             key={file}
             path={file}
-            exists={state.files.some((one) => one.path === file)}
+            exists={state.files.some((info) => info.path === file)}
             problems={problems.filter((problem) => problem.file === file)}
             jump={jump?.file === file ? jump : null}
-            onUnsaved={noteUnsaved}
+            onUnsaved={trackUnsaved}
             onRemoved={() => {
               open('');
             }}
@@ -70,11 +70,11 @@ export function Files({ state, file, open, jump }: FilesProps) {
   );
 }
 
-/** Up and Down move between the files. */
+/** Moves the focus between the files on the Up and Down keys. */
 function moveFocus(event: KeyboardEvent<HTMLElement>): void {
   if (event.key !== 'ArrowDown' && event.key !== 'ArrowUp') return;
   const all = [...event.currentTarget.querySelectorAll<HTMLButtonElement>('button[data-file]')];
-  const at = all.findIndex((one) => one === event.target);
+  const at = all.findIndex((button) => button === event.target);
   const next = all[at + (event.key === 'ArrowDown' ? 1 : -1)];
   if (at < 0 || next === undefined) return;
   event.preventDefault();
@@ -83,14 +83,14 @@ function moveFocus(event: KeyboardEvent<HTMLElement>): void {
 
 interface FileTreeProps extends Pick<FilesProps, 'state' | 'file' | 'open'> {
   unsaved: ReadonlySet<string>;
-  /** the path of a new file as it is typed; null while nobody makes one */
+  /** The path being typed for a new file, or null if none is being created. */
   fresh: string | null;
   setFresh: (path: string | null) => void;
 }
 
 function FileTree({ state, file, open, unsaved, fresh, setFresh }: FileTreeProps) {
   const t = useText();
-  const wrong = (path: string) => state.problems.filter((problem) => problem.file === path).length;
+  const problemCount = (path: string) => state.problems.filter((problem) => problem.file === path).length;
   return (
     // The arrow keys move between the buttons inside.
     // eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
@@ -114,14 +114,14 @@ function FileTree({ state, file, open, unsaved, fresh, setFresh }: FileTreeProps
                 </ActionIcon>
               </div>
             )}
-            {files.map((one) => (
-              <FileLine
-                key={one.path}
-                one={one}
+            {files.map((info) => (
+              <FileTreeItem
+                key={info.path}
+                one={info}
                 folder={folder}
-                active={one.path === file}
-                unsaved={unsaved.has(draftKey(one.path))}
-                wrong={wrong(one.path)}
+                active={info.path === file}
+                unsaved={unsaved.has(draftKey(info.path))}
+                wrong={problemCount(info.path)}
                 open={open}
               />
             ))}
@@ -153,7 +153,7 @@ function FileTree({ state, file, open, unsaved, fresh, setFresh }: FileTreeProps
   );
 }
 
-function FileLine({
+function FileTreeItem({
   one,
   folder,
   active,
@@ -199,17 +199,17 @@ function FileLine({
   );
 }
 
-const pathForm = /^([a-z0-9_-]+\/)*[a-z0-9_.-]+\.(yaml|md)$/;
+const pathPattern = /^([a-z0-9_-]+\/)*[a-z0-9_.-]+\.(yaml|md)$/;
 
 interface NewFileProps extends Pick<FilesProps, 'state' | 'open'> {
-  /** as it is typed; null while nobody makes one */
+  /** The path being typed, or null if no file is being created. */
   path: string | null;
   setPath: (path: string | null) => void;
 }
 
 function NewFile({ state, open, path: typed, setPath }: NewFileProps) {
   const t = useText();
-  const [tried, setTried] = useState(false);
+  const [submitted, setSubmitted] = useState(false);
   if (typed === null) {
     return (
       <Button
@@ -219,7 +219,7 @@ function NewFile({ state, open, path: typed, setPath }: NewFileProps) {
         leftSection={<IconPlus size={14} stroke={1.5} aria-hidden />}
         onClick={() => {
           setPath('');
-          setTried(false);
+          setSubmitted(false);
         }}
       >
         {t.config.newFile}
@@ -227,15 +227,15 @@ function NewFile({ state, open, path: typed, setPath }: NewFileProps) {
     );
   }
   const path = configPath(typed);
-  const wrong = !pathForm.test(path)
+  const error = !pathPattern.test(path)
     ? t.config.newFileBad
-    : state.files.some((one) => one.path === path)
+    : state.files.some((info) => info.path === path)
       ? t.config.newFileThere
       : undefined;
   const submit = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
-    setTried(true);
-    if (wrong !== undefined) return;
+    setSubmitted(true);
+    if (error !== undefined) return;
     open(path, 1);
     setPath(null);
   };
@@ -248,7 +248,7 @@ function NewFile({ state, open, path: typed, setPath }: NewFileProps) {
         autoFocus
         autoComplete="off"
         spellCheck={false}
-        error={tried ? wrong : undefined}
+        error={submitted ? error : undefined}
         onChange={(e) => {
           setPath(e.currentTarget.value);
         }}

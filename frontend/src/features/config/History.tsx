@@ -14,16 +14,16 @@ import { Empty, Loaded } from '@/ui/states';
 import classes from './config.module.css';
 import { Difference } from './DiffView';
 
-interface Compared {
+interface VersionRange {
   from: string;
   to: string;
 }
 
-/** Every version, newest first, each with what it changed and the way back. */
+/** Lists all configuration versions, newest first, and lets the user compare or revert them. */
 export function History({ state, openChanges }: { state: ConfigStatus; openChanges: () => void }) {
   const t = useText();
   const query = useQuery(queries.configLog());
-  const [compared, setCompared] = useState<Compared | null>(null);
+  const [compared, setCompared] = useState<VersionRange | null>(null);
   return (
     <Loaded query={query}>
       {({ commits }) =>
@@ -45,7 +45,7 @@ export function History({ state, openChanges }: { state: ConfigStatus; openChang
               ))}
             </ul>
             <section className={classes.compare} aria-label={t.config.compare}>
-              <Chooser state={state} commits={commits} compared={compared} choose={setCompared} />
+              <VersionPicker state={state} commits={commits} compared={compared} choose={setCompared} />
               {compared === null && state.draft.changed === 0 ? (
                 <p className="muted">{t.config.chooseVersion}</p>
               ) : (
@@ -61,10 +61,10 @@ export function History({ state, openChanges }: { state: ConfigStatus; openChang
 
 interface VersionProps {
   commit: ConfigCommit;
-  /** the version before it; the first has none */
+  /** The hash of the previous version; undefined for the first. */
   before: string | undefined;
   shown: boolean;
-  compare: (what: Compared) => void;
+  compare: (what: VersionRange) => void;
   reverted: () => void;
 }
 
@@ -80,7 +80,7 @@ function Version({ commit, before, shown, compare, reverted }: VersionProps) {
     },
     onError: toastError,
   });
-  const facts = (
+  const summary = (
     <>
       <b>{t.config.wrote(commit.message)}</b>
       <span className="muted">
@@ -89,7 +89,7 @@ function Version({ commit, before, shown, compare, reverted }: VersionProps) {
       </span>
     </>
   );
-  if (before === undefined) return <div className={classes.commit}>{facts}</div>;
+  if (before === undefined) return <div className={classes.commit}>{summary}</div>;
   return (
     <div className={classes.commit} data-active={shown}>
       <button
@@ -101,7 +101,7 @@ function Version({ commit, before, shown, compare, reverted }: VersionProps) {
           compare({ from: before, to: commit.hash });
         }}
       >
-        {facts}
+        {summary}
       </button>
       {shown && (
         <ConfirmButton
@@ -118,21 +118,21 @@ function Version({ commit, before, shown, compare, reverted }: VersionProps) {
   );
 }
 
-interface ChooserProps {
+interface VersionPickerProps {
   state: ConfigStatus;
   commits: readonly ConfigCommit[];
-  compared: Compared | null;
-  choose: (what: Compared) => void;
+  compared: VersionRange | null;
+  choose: (what: VersionRange) => void;
 }
 
-function Chooser({ state, commits, compared, choose }: ChooserProps) {
+function VersionPicker({ state, commits, compared, choose }: VersionPickerProps) {
   const t = useText();
   const language = useLanguage();
-  const nameOf = (commit: ConfigCommit) => {
+  const versionLabel = (commit: ConfigCommit) => {
     const at = parseInstant(commit.at);
     return `${t.config.wrote(commit.message)} · ${at === null ? '' : exactTime(at, language)} · ${commit.hash.slice(0, 7)}`;
   };
-  const versions = commits.map((commit) => ({ value: commit.hash, label: nameOf(commit) }));
+  const versions = commits.map((commit) => ({ value: commit.hash, label: versionLabel(commit) }));
   const from = compared?.from ?? state.commit;
   const to = compared?.to ?? '';
   const draft = { value: 'draft', label: t.config.draftVersion };

@@ -11,33 +11,33 @@ import { Dialog } from '@/ui/Dialog';
 import { type ChangeValue, groupsOf, type Group, textOf } from './formValue';
 import classes from './sla.module.css';
 
-interface Read {
+interface ParsedHolidays {
   days: Holiday[];
   left: number;
   lastYear: number | undefined;
 }
 
-/** Takes holidays from a calendar file, those of one country or of several. */
+/** Imports holidays from an iCalendar file, which may cover several countries. */
 export function HolidayFile({ change }: { change: ChangeValue }) {
   const t = useText();
   const today = dayOf(useNow());
-  const [read, setRead] = useState<Read | null>(null);
+  const [parsed, setParsed] = useState<ParsedHolidays | null>(null);
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
-  const pick = async (file: File | null) => {
+  const loadFile = async (file: File | null) => {
     if (file === null) return;
     try {
       const { days, left, lastYear } = await api.holidays(savedText(new Uint8Array(await file.arrayBuffer())) ?? '');
-      setRead({ days: days ?? [], left, lastYear });
+      setParsed({ days: days ?? [], left, lastYear });
       setChosen(new Set((days ?? []).slice(0, 1).map((day) => day.group)));
     } catch (error) {
       toastError(error);
     }
   };
-  const groups = [...new Set((read?.days ?? []).map((day) => day.group))];
-  const taken = (read?.days ?? []).filter((day) => chosen.has(day.group));
+  const groups = [...new Set((parsed?.days ?? []).map((day) => day.group))];
+  const selectedDays = (parsed?.days ?? []).filter((day) => chosen.has(day.group));
   return (
     <>
-      <FileButton accept=".ics,text/calendar" onChange={(file) => void pick(file)}>
+      <FileButton accept=".ics,text/calendar" onChange={(file) => void loadFile(file)}>
         {(props) => (
           <Button {...props} size="compact-xs" variant="default">
             {t.levels.holidays}
@@ -45,16 +45,16 @@ export function HolidayFile({ change }: { change: ChangeValue }) {
         )}
       </FileButton>
       <Dialog
-        opened={read !== null}
+        opened={parsed !== null}
         onClose={() => {
-          setRead(null);
+          setParsed(null);
         }}
         title={t.levels.holidaysTitle}
       >
         <div className={classes.choose}>
           <p className={classes.hint}>{t.levels.holidaysHint}</p>
           {groups.map((group) => {
-            const days = (read?.days ?? []).filter((day) => day.group === group);
+            const days = (parsed?.days ?? []).filter((day) => day.group === group);
             return (
               <Checkbox
                 key={group}
@@ -70,20 +70,22 @@ export function HolidayFile({ change }: { change: ChangeValue }) {
               />
             );
           })}
-          {read !== null && read.left > 0 && <p className={classes.hint}>{t.levels.holidaysLeft(read.left)}</p>}
-          {read?.lastYear !== undefined && <p className={classes.hint}>{t.levels.holidaysThrough(read.lastYear)}</p>}
-          {taken.length > 0 && taken.every((day) => !day.yearly && day.to < today) && (
+          {parsed !== null && parsed.left > 0 && <p className={classes.hint}>{t.levels.holidaysLeft(parsed.left)}</p>}
+          {parsed?.lastYear !== undefined && (
+            <p className={classes.hint}>{t.levels.holidaysThrough(parsed.lastYear)}</p>
+          )}
+          {selectedDays.length > 0 && selectedDays.every((day) => !day.yearly && day.to < today) && (
             <p role="alert">{t.levels.holidaysPast}</p>
           )}
           <Row gap={8}>
             <Button
-              disabled={taken.length === 0}
+              disabled={selectedDays.length === 0}
               onClick={() => {
-                change((now) => withHolidays(now, taken));
-                setRead(null);
+                change((current) => withHolidays(current, selectedDays));
+                setParsed(null);
               }}
             >
-              {t.levels.take(taken.length)}
+              {t.levels.take(selectedDays.length)}
             </Button>
           </Row>
         </div>
@@ -92,7 +94,7 @@ export function HolidayFile({ change }: { change: ChangeValue }) {
   );
 }
 
-/** A calendar with further holidays. Days that it has already stay as they are: perhaps somebody gave them hours. */
+/** Adds holidays to a calendar. Days that it already has are left unchanged, because they may have custom hours. */
 export function withHolidays(calendar: Group, days: readonly Holiday[]): Group {
   const closures = [...groupsOf(calendar, 'closures')];
   const exceptions = [...groupsOf(calendar, 'exceptions')];
@@ -100,13 +102,14 @@ export function withHolidays(calendar: Group, days: readonly Holiday[]): Group {
     const [from, to] = [day.from.slice(5), day.to.slice(5)];
     if (day.yearly) {
       const known = datesOf(day).every((date) =>
-        closures.some((one) => covers(textOf(one, 'from'), textOf(one, 'to'), date.slice(5))),
+        closures.some((closure) => closureIncludes(textOf(closure, 'from'), textOf(closure, 'to'), date.slice(5))),
       );
       if (!known) closures.push({ from, to, name: day.name });
       continue;
     }
     for (const date of datesOf(day)) {
-      if (!exceptions.some((one) => textOf(one, 'date') === date)) exceptions.push({ date, name: day.name });
+      if (!exceptions.some((exception) => textOf(exception, 'date') === date))
+        exceptions.push({ date, name: day.name });
     }
   }
   exceptions.sort((a, b) => textOf(a, 'date').localeCompare(textOf(b, 'date')));
@@ -117,8 +120,8 @@ export function withHolidays(calendar: Group, days: readonly Holiday[]): Group {
   };
 }
 
-/** Whether a yearly closure, which may go over New Year, has a day in it. */
-const covers = (from: string, to: string, day: string): boolean =>
+/** Reports whether a yearly closure, which may span New Year, includes a day. All arguments are MM-DD. */
+const closureIncludes = (from: string, to: string, day: string): boolean =>
   from <= to ? from <= day && day <= to : day >= from || day <= to;
 
 function datesOf({ from, to }: Holiday): string[] {

@@ -8,10 +8,10 @@ import { Entry } from './CommitInput';
 import { type ChangeValue, type Group, textOf, textsOf, withValue } from './formValue';
 import classes from './sla.module.css';
 
-const usualKinds = ['incident', 'request'];
+const defaultKinds = ['incident', 'request'];
 const digits = ['1', '2', '3', '4', '5', '6', '7', '8', '9'];
 
-/** Several changes and a text that people make by one key. */
+/** Edits a macro: field edits and a reply that an agent applies with one key. */
 export function MacroForm({ value, change }: { value: Group; change: ChangeValue }) {
   const t = useText();
   const kinds = useQuery(queries.kinds()).data ?? [];
@@ -19,7 +19,7 @@ export function MacroForm({ value, change }: { value: Group; change: ChangeValue
   const { detail } = useKind(chosen[0] ?? 'incident');
   const digit = value['digit'];
   const set = (name: string, next: unknown) => {
-    change((now) => withValue(now, name, next));
+    change((current) => withValue(current, name, next));
   };
   return (
     <>
@@ -44,12 +44,12 @@ export function MacroForm({ value, change }: { value: Group; change: ChangeValue
       <MultiSelect
         size="xs"
         label={t.automation.kinds}
-        value={chosen.length === 0 ? usualKinds : chosen}
+        value={chosen.length === 0 ? defaultKinds : chosen}
         data={kinds
           .filter((kind) => kind.traits.includes('staged'))
           .map((kind) => ({ value: kind.name, label: t.common.word(kind.many) }))}
         onChange={(next) => {
-          set('kinds', [...next].sort().join() === usualKinds.join() ? [] : next);
+          set('kinds', [...next].sort().join() === defaultKinds.join() ? [] : next);
         }}
       />
       {detail !== undefined && (

@@ -2,15 +2,15 @@ import { useLanguage } from '@/state/language';
 import classes from './sla.module.css';
 import { siteZone } from '@/lib/zone';
 
-interface OpensProps {
+interface NextOccurrencesProps {
   title: string;
   spans: readonly { from: string; to: string }[];
-  /** in which they are shown; left out: this computer's */
+  /** The time zone for display. Defaults to the site's. */
   zone?: string;
 }
 
-/** The next times at which something opens or comes. */
-export function Opens({ title, spans, zone }: OpensProps) {
+/** Lists upcoming time ranges, such as opening hours or the occurrences of a recurring record. */
+export function Opens({ title, spans, zone }: NextOccurrencesProps) {
   const language = useLanguage();
   if (spans.length === 0) return null;
   const format = new Intl.DateTimeFormat(language, {
@@ -26,8 +26,8 @@ export function Opens({ title, spans, zone }: OpensProps) {
     <section className={classes.section} aria-label={title}>
       <h3 className={classes.title}>{title}</h3>
       <ol className={classes.opens}>
-        {spans.map((one) => (
-          <li key={one.from}>{format.formatRange(new Date(one.from), new Date(one.to))}</li>
+        {spans.map((span) => (
+          <li key={span.from}>{format.formatRange(new Date(span.from), new Date(span.to))}</li>
         ))}
       </ol>
     </section>

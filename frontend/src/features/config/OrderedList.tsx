@@ -9,18 +9,18 @@ import classes from './editors.module.css';
 interface Column {
   name: string;
   label: string;
-  /** it may stay empty */
+  /** The value may be empty. */
   optional?: true;
-  /** several texts, with commas between them */
+  /** The value is a comma-separated list. */
   several?: true;
 }
 
-interface ItemsProps {
+interface OrderedListProps {
   title: string;
   hint?: string;
   items: readonly Group[];
   columns: readonly Column[];
-  /** what the field for a new one is called */
+  /** The label of the input that adds an item. */
   fresh: string;
   edit: (at: number, name: string, value: unknown) => void;
   move: (from: number, to: number) => void;
@@ -28,21 +28,21 @@ interface ItemsProps {
   add: (label: string) => void;
 }
 
-/** What a file lists in an order that counts: its texts are changed in place, and its keys stay, because records hold them. */
-export function Items({ title, hint, items, columns, fresh, edit, move, remove, add }: ItemsProps) {
+/** Edits an ordered list in a file. Texts are edited in place, and keys never change because records refer to them. */
+export function Items({ title, hint, items, columns, fresh, edit, move, remove, add }: OrderedListProps) {
   return (
     <section className={classes.section} aria-label={title}>
       <h3 className={classes.title}>{title}</h3>
       {hint !== undefined && <p className={classes.hint}>{hint}</p>}
       <ol className={classes.items}>
         {items.map((item, i) => {
-          const named = textOf(item, 'label');
+          const itemName = textOf(item, 'label');
           return (
             <li key={textOf(item, 'key')} className={classes.item} data-columns={columns.length}>
               {columns.map(({ name, label, optional, several }) => (
                 <Entry
                   key={name}
-                  label={`${label}: ${named}`}
+                  label={`${label}: ${itemName}`}
                   placeholder={label}
                   value={several === true ? textsOf(item, name).join(', ') : textOf(item, name)}
                   commit={(text) => {
@@ -52,7 +52,7 @@ export function Items({ title, hint, items, columns, fresh, edit, move, remove, 
                   }}
                 />
               ))}
-              <Order named={named} at={i} of={items.length} least={1} move={move} remove={remove} />
+              <Order named={itemName} at={i} of={items.length} least={1} move={move} remove={remove} />
             </li>
           );
         })}
@@ -62,23 +62,23 @@ export function Items({ title, hint, items, columns, fresh, edit, move, remove, 
   );
 }
 
-interface OrderProps {
-  /** what people call the item */
+interface ReorderButtonsProps {
+  /** The item's display name. */
   named: string;
   at: number;
   of: number;
-  /** how many have to stay */
+  /** The minimum number of items that must remain. */
   least: number;
   move: (from: number, to: number) => void;
   remove: (at: number) => void;
 }
 
-/** Moves an item up and down, or takes it out. */
-export function Order({ named, at, of, least, move, remove }: OrderProps) {
+/** The buttons that move an item up or down or remove it. */
+export function Order({ named, at, of, least, move, remove }: ReorderButtonsProps) {
   const t = useText();
   return (
     <span className={classes.tools}>
-      <Tool
+      <IconButton
         label={t.editors.up(named)}
         disabled={at === 0}
         Picture={IconArrowUp}
@@ -86,7 +86,7 @@ export function Order({ named, at, of, least, move, remove }: OrderProps) {
           move(at, at - 1);
         }}
       />
-      <Tool
+      <IconButton
         label={t.editors.down(named)}
         disabled={at === of - 1}
         Picture={IconArrowDown}
@@ -94,7 +94,7 @@ export function Order({ named, at, of, least, move, remove }: OrderProps) {
           move(at, at + 1);
         }}
       />
-      <Tool
+      <IconButton
         label={t.levels.remove(named)}
         disabled={of <= least}
         Picture={IconX}
@@ -106,14 +106,14 @@ export function Order({ named, at, of, least, move, remove }: OrderProps) {
   );
 }
 
-interface ToolProps {
+interface IconButtonProps {
   label: string;
   disabled: boolean;
   Picture: typeof IconX;
   run: () => void;
 }
 
-function Tool({ label, disabled, Picture, run }: ToolProps) {
+function IconButton({ label, disabled, Picture, run }: IconButtonProps) {
   return (
     <ActionIcon variant="subtle" color="gray" size={24} aria-label={label} disabled={disabled} onClick={run}>
       <Picture size={14} stroke={1.5} aria-hidden />
@@ -121,11 +121,11 @@ function Tool({ label, disabled, Picture, run }: ToolProps) {
   );
 }
 
-/** A name becomes a new item by Enter or by the button. */
+/** An input that adds an item with the typed name, on Enter or with the button. */
 export function NewItem({ label, add }: { label: string; add: (label: string) => void }) {
   const t = useText();
   const [typed, setTyped] = useState('');
-  const [round, setRound] = useState(0);
+  const [resetKey, setResetKey] = useState(0);
   return (
     <form
       className={classes.fresh}
@@ -134,10 +134,10 @@ export function NewItem({ label, add }: { label: string; add: (label: string) =>
         if (typed === '') return;
         add(typed);
         setTyped('');
-        setRound(round + 1);
+        setResetKey(resetKey + 1);
       }}
     >
-      <Entry key={round} label={label} placeholder={label} value={typed} commit={(text) => void setTyped(text)} />
+      <Entry key={resetKey} label={label} placeholder={label} value={typed} commit={(text) => void setTyped(text)} />
       <Button
         type="submit"
         size="compact-xs"

@@ -21,18 +21,18 @@ interface PeriodFormProps {
 
 const once = 'once';
 
-/** A period says when it is in one way only. */
-const without = (group: Group, names: readonly string[]) =>
+/** Removes keys from a mapping. A period is either recurring or a list of times, so switching must remove the other's keys. */
+const withoutKeys = (group: Group, names: readonly string[]) =>
   names.reduce((rest, name) => withValue(rest, name, ''), group);
 
-/** A time for maintenance, or a blackout: when it is, and for what. */
+/** Edits a maintenance window or blackout: when it applies and to which assets and services. */
 export function PeriodForm({ value, next, change }: PeriodFormProps) {
   const t = useText();
   const assetClasses = useKind('asset').detail?.fields.find((field) => field.name === 'class')?.choices ?? [];
   const set = (name: string, to: unknown) => {
-    change((now) => withValue(now, name, to));
+    change((current) => withValue(current, name, to));
   };
-  const every = periods.find((one) => one === value['every']);
+  const every = periods.find((item) => item === value['every']);
   return (
     <>
       <Entry
@@ -57,13 +57,13 @@ export function PeriodForm({ value, next, change }: PeriodFormProps) {
           value={every ?? once}
           data={[
             { value: once, label: t.periods.once },
-            ...periods.map((one) => ({ value: one, label: t.recurring.periods[one] })),
+            ...periods.map((item) => ({ value: item, label: t.recurring.periods[item] })),
           ]}
           onChange={(chosen) => {
-            change((now) =>
+            change((current) =>
               chosen === once
-                ? without(now, ['every', 'days', 'hours'])
-                : withValue(without(now, ['times', 'calendar', 'days']), 'every', chosen),
+                ? withoutKeys(current, ['every', 'days', 'hours'])
+                : withValue(withoutKeys(current, ['times', 'calendar', 'days']), 'every', chosen),
             );
           }}
         />
@@ -89,13 +89,13 @@ export function PeriodForm({ value, next, change }: PeriodFormProps) {
           />
         )}
       </div>
-      {every === undefined && <SingleTimes value={value} change={change} />}
+      {every === undefined && <OneOffTimes value={value} change={change} />}
       <MultiSelect
         size="xs"
         searchable
         label={t.periods.only.classes}
         value={textsOf(value, 'classes')}
-        data={assetClasses.map((one) => ({ value: one.key, label: t.common.word(one.label) }))}
+        data={assetClasses.map((item) => ({ value: item.key, label: t.common.word(item.label) }))}
         onChange={(chosen) => {
           set('classes', chosen);
         }}
@@ -106,8 +106,8 @@ export function PeriodForm({ value, next, change }: PeriodFormProps) {
           size="xs"
           label={t.periods.only[name]}
           value={textsOf(value, name)}
-          onChange={(named) => {
-            set(name, named);
+          onChange={(names) => {
+            set(name, names);
           }}
         />
       ))}
@@ -116,19 +116,19 @@ export function PeriodForm({ value, next, change }: PeriodFormProps) {
   );
 }
 
-function SingleTimes({ value, change }: Omit<PeriodFormProps, 'next'>) {
+function OneOffTimes({ value, change }: Omit<PeriodFormProps, 'next'>) {
   const t = useText();
   const today = dayOf(useNow());
   const [omittedFrom, setOmittedFrom] = useState<string>();
   const edit = (next: (times: readonly Group[]) => readonly Group[]) => {
-    change((now) => withValue(without(now, ['calendar']), 'times', next(groupsOf(now, 'times'))));
+    change((current) => withValue(withoutKeys(current, ['calendar']), 'times', next(groupsOf(current, 'times'))));
   };
-  const read = async (file: File | null) => {
+  const importCalendar = async (file: File | null) => {
     if (file === null) return;
     const text = savedText(new Uint8Array(await file.arrayBuffer())) ?? '';
     const { times, zone, foreign, omitted } = await api.periodTimes({ text, zone: textOf(value, 'zone') });
     setOmittedFrom(omitted?.from);
-    edit((known) => [...known.filter((one) => !times.some(({ from }) => from === one['from'])), ...times]);
+    edit((known) => [...known.filter((item) => !times.some(({ from }) => from === item['from'])), ...times]);
     if (foreign !== undefined) toast({ tone: 'idle', sentence: t.periods.foreign(foreign, zone) });
   };
   return (
@@ -162,7 +162,7 @@ function SingleTimes({ value, change }: Omit<PeriodFormProps, 'next'>) {
         >
           {t.levels.add}
         </Button>
-        <FileButton accept=".ics,text/calendar" onChange={(file) => void read(file).catch(toastError)}>
+        <FileButton accept=".ics,text/calendar" onChange={(file) => void importCalendar(file).catch(toastError)}>
           {(props) => (
             <Button {...props} size="compact-xs" variant="default">
               {t.periods.fromFile}

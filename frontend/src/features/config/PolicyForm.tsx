@@ -16,7 +16,7 @@ import {
 import { Entry } from './CommitInput';
 import classes from './sla.module.css';
 
-const clocks = [
+const timers = [
   ['first_response', 'response'],
   ['next_update', 'update'],
   ['resolution', 'resolution'],
@@ -25,31 +25,31 @@ const clocks = [
 interface PolicyFormProps {
   value: Group;
   change: ChangeValue;
-  /** the file that says what else the service level promises */
+  /** The path of the file with this SLA's further options. */
   more: string;
   open: (path: string) => void;
 }
 
-/** A service level: whom it is for, and what is promised for each priority. */
+/** Edits an SLA: the kind of ticket that it applies to and its targets for each priority. */
 export function PolicyForm({ value, change, more, open }: PolicyFormProps) {
   const t = useText();
   const meta = useMeta();
   const german = useLanguage() === 'de';
   const state = useQuery(queries.config());
   const set = (name: string, next: unknown) => {
-    change((now) => withValue(now, name, next));
+    change((current) => withValue(current, name, next));
   };
   const calendars = (state.data?.files ?? [])
     .filter((file) => file.path.startsWith('calendars/'))
     .map((file) => file.path.replace(/^calendars\/|\.yaml$/g, ''));
   const priorities = choicesOf(meta, 'incident', 'priority');
-  const promises = groupsOf(value, 'promises');
-  const promise = (priority: string, name: string, next: string) => {
-    change((now) => {
-      const all = groupsOf(now, 'promises');
-      const at = all.findIndex((one) => textOf(one, 'priority') === priority);
+  const targets = groupsOf(value, 'promises');
+  const setTarget = (priority: string, name: string, next: string) => {
+    change((current) => {
+      const all = groupsOf(current, 'promises');
+      const at = all.findIndex((row) => textOf(row, 'priority') === priority);
       const changed = withValue(all[at] ?? { priority }, name, next);
-      return { ...now, promises: at < 0 ? [...all, changed] : replaced(all, at, changed) };
+      return { ...current, promises: at < 0 ? [...all, changed] : replaced(all, at, changed) };
     });
   };
   return (
@@ -110,7 +110,7 @@ export function PolicyForm({ value, change, more, open }: PolicyFormProps) {
           <thead>
             <tr>
               <th scope="col">{t.levels.priority}</th>
-              {clocks.map(([name, label]) => (
+              {timers.map(([name, label]) => (
                 <th key={name} scope="col">
                   {t.levels[label]}
                 </th>
@@ -120,21 +120,21 @@ export function PolicyForm({ value, change, more, open }: PolicyFormProps) {
           </thead>
           <tbody>
             {priorities.map(({ key, label }) => {
-              const promised = promises.find((one) => textOf(one, 'priority') === key) ?? {};
-              const word = t.common.word(label);
+              const priorityTargets = targets.find((row) => textOf(row, 'priority') === key) ?? {};
+              const priorityLabel = t.common.word(label);
               return (
                 <tr key={key}>
-                  <th scope="row">{word}</th>
-                  {clocks.map(([name, column]) => (
+                  <th scope="row">{priorityLabel}</th>
+                  {timers.map(([name, column]) => (
                     <td key={name}>
                       <Entry
-                        label={`${t.levels[column]}, ${word}`}
-                        value={targetShown(textOf(promised, name), german)}
+                        label={`${t.levels[column]}, ${priorityLabel}`}
+                        value={targetShown(textOf(priorityTargets, name), german)}
                         wrong={t.levels.targetBad}
                         commit={(text) => {
-                          const written = targetOf(text);
-                          if (written === null) return false;
-                          promise(key, name, written);
+                          const duration = targetOf(text);
+                          if (duration === null) return false;
+                          setTarget(key, name, duration);
                           return true;
                         }}
                       />
@@ -143,16 +143,16 @@ export function PolicyForm({ value, change, more, open }: PolicyFormProps) {
                   <td>
                     <Select
                       size="xs"
-                      aria-label={`${t.levels.calendar}, ${word}`}
+                      aria-label={`${t.levels.calendar}, ${priorityLabel}`}
                       allowDeselect={false}
-                      value={textOf(promised, 'calendar')}
+                      value={textOf(priorityTargets, 'calendar')}
                       data={[
                         { value: '', label: t.levels.likeAbove },
                         { value: 'none', label: t.levels.always },
                         ...calendars,
                       ]}
                       onChange={(next) => {
-                        promise(key, 'calendar', next ?? '');
+                        setTarget(key, 'calendar', next ?? '');
                       }}
                     />
                   </td>

@@ -8,16 +8,16 @@ import { type Group, textOf, withValue } from './formValue';
 import { Entry } from './CommitInput';
 import classes from './sla.module.css';
 
-/** The fields that a rule can look at or fill in. */
-const usable = (detail: KindDetail, filled: boolean): FieldMeta[] =>
+/** Returns the fields that a rule can test or, if `writable` is true, set. */
+const selectableFields = (detail: KindDetail, writable: boolean): FieldMeta[] =>
   detail.fields.filter(
     (field) =>
       !['list', 'number', 'counter'].includes(field.rule) &&
       !['entry', 'instant', 'link'].includes(field.type) &&
-      (!filled || (!field.readOnly && field.rule !== 'state' && field.rule !== 'set') || field.name === 'priority'),
+      (!writable || (!field.readOnly && field.rule !== 'state' && field.rule !== 'set') || field.name === 'priority'),
   );
 
-/** A menu by which a field joins a list; it is empty again at once. */
+/** A dropdown that adds a field to a list and then resets itself. */
 export function AddField({
   detail,
   filled,
@@ -38,7 +38,7 @@ export function AddField({
       placeholder={t.automation.addField}
       searchable
       value={null}
-      data={usable(detail, filled)
+      data={selectableFields(detail, filled)
         .filter((field) => !taken.includes(field.name))
         .map((field) => ({ value: field.name, label: fieldLabel(t, field.name, field.label) }))}
       onChange={(name) => {
@@ -57,29 +57,29 @@ export function Remove({ what, onClick }: { what: string; onClick: () => void })
   );
 }
 
-interface FilledFieldsProps {
+interface PresetFieldsProps {
   detail: KindDetail;
   fields: Group;
   change: (next: (fields: Group) => Group) => void;
 }
 
-/** What a file fills in, field by field. */
-export function FilledFields({ detail, fields, change }: FilledFieldsProps) {
+/** Edits the field values that a rule, macro or recurring record sets. */
+export function FilledFields({ detail, fields, change }: PresetFieldsProps) {
   const t = useText();
-  // A field without a value is not in the file yet.
-  const [begun, setBegun] = useState<string[]>([]);
-  const names = [...new Set([...Object.keys(fields), ...begun])];
-  const end = (field: string) => {
-    setBegun((all) => all.filter((one) => one !== field));
+  // Fields that were added but have no value yet, and so are not in the file.
+  const [pendingFields, setPendingFields] = useState<string[]>([]);
+  const names = [...new Set([...Object.keys(fields), ...pendingFields])];
+  const removePending = (field: string) => {
+    setPendingFields((all) => all.filter((item) => item !== field));
   };
-  const fill = (field: string, next: string) => {
-    if (next !== '') end(field);
-    change((now) => withValue(now, field, next));
+  const setField = (field: string, next: string) => {
+    if (next !== '') removePending(field);
+    change((current) => withValue(current, field, next));
   };
   return (
     <>
       {names.map((field) => {
-        const definition = detail.fields.find((one) => one.name === field);
+        const definition = detail.fields.find((item) => item.name === field);
         const label = fieldLabel(t, field, definition?.label ?? field);
         const choices = definition?.choices ?? [];
         return (
@@ -91,19 +91,19 @@ export function FilledFields({ detail, fields, change }: FilledFieldsProps) {
                 aria-label={label}
                 placeholder={t.automation.choose}
                 value={textOf(fields, field) === '' ? null : textOf(fields, field)}
-                data={choices.map((one) => ({ value: one.key, label: t.common.word(one.label) }))}
+                data={choices.map((item) => ({ value: item.key, label: t.common.word(item.label) }))}
                 onChange={(next) => {
-                  fill(field, next ?? '');
+                  setField(field, next ?? '');
                 }}
               />
             ) : (
-              <Entry label={label} value={textOf(fields, field)} commit={(text) => void fill(field, text)} />
+              <Entry label={label} value={textOf(fields, field)} commit={(text) => void setField(field, text)} />
             )}
             <Remove
               what={label}
               onClick={() => {
-                end(field);
-                fill(field, '');
+                removePending(field);
+                setField(field, '');
               }}
             />
           </div>
@@ -114,7 +114,7 @@ export function FilledFields({ detail, fields, change }: FilledFieldsProps) {
         filled
         taken={names}
         add={(field) => {
-          setBegun((all) => [...all, field]);
+          setPendingFields((all) => [...all, field]);
         }}
       />
     </>

@@ -7,12 +7,12 @@ import { matrixOf, type Scale, withAdded, withCell, withMoved, withRemoved } fro
 
 const scales: readonly Scale[] = ['impacts', 'urgencies', 'priorities'];
 
-/** How serious tickets are: whom it hits, how long it can wait, and the priority that comes of both. */
+/** Edits the impact, urgency and priority scales and the matrix that derives the priority from impact and urgency. */
 export function PrioritiesForm({ value, change }: { value: Group; change: ChangeValue }) {
   const t = useText();
   return (
     <>
-      <Matrix value={value} change={change} />
+      <PriorityMatrix value={value} change={change} />
       {scales.map((scale) => (
         <Items
           key={scale}
@@ -25,19 +25,19 @@ export function PrioritiesForm({ value, change }: { value: Group; change: Change
           ]}
           fresh={t.editors.newStep}
           edit={(at, name, text) => {
-            change((now) => {
-              const all = groupsOf(now, scale);
-              return { ...now, [scale]: replaced(all, at, withValue(all[at] ?? {}, name, text)) };
+            change((current) => {
+              const all = groupsOf(current, scale);
+              return { ...current, [scale]: replaced(all, at, withValue(all[at] ?? {}, name, text)) };
             });
           }}
           move={(from, to) => {
-            change((now) => withMoved(now, scale, from, to));
+            change((current) => withMoved(current, scale, from, to));
           }}
           remove={(at) => {
-            change((now) => withRemoved(now, scale, at));
+            change((current) => withRemoved(current, scale, at));
           }}
           add={(label) => {
-            change((now) => withAdded(now, scale, label));
+            change((current) => withAdded(current, scale, label));
           }}
         />
       ))}
@@ -45,13 +45,13 @@ export function PrioritiesForm({ value, change }: { value: Group; change: Change
   );
 }
 
-function Matrix({ value, change }: { value: Group; change: ChangeValue }) {
+function PriorityMatrix({ value, change }: { value: Group; change: ChangeValue }) {
   const t = useText();
   const impacts = groupsOf(value, 'impacts');
   const urgencies = groupsOf(value, 'urgencies');
-  const priorities = groupsOf(value, 'priorities').map((one) => ({
-    value: textOf(one, 'key'),
-    label: t.common.word(textOf(one, 'label')),
+  const priorities = groupsOf(value, 'priorities').map((level) => ({
+    value: textOf(level, 'key'),
+    label: t.common.word(textOf(level, 'label')),
   }));
   const rows = matrixOf(value);
   return (
@@ -84,7 +84,7 @@ function Matrix({ value, change }: { value: Group; change: ChangeValue }) {
                       data={priorities}
                       value={rows[i]?.[j] ?? null}
                       onChange={(priority) => {
-                        if (priority !== null) change((now) => withCell(now, i, j, priority));
+                        if (priority !== null) change((current) => withCell(current, i, j, priority));
                       }}
                     />
                   </td>

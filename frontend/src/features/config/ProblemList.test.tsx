@@ -9,7 +9,7 @@ import { NoticeList, ProblemList } from './ProblemList';
 
 const text = 'one: 1\ntwo: 2\nthree: 3\n';
 
-function Pair({
+function EditorWithProblems({
   onSave = () => {},
   onLeave = () => {},
   start = text,
@@ -46,9 +46,9 @@ function Pair({
 
 const field = () => screen.getByRole<HTMLTextAreaElement>('textbox', { name: 'Text' });
 
-it('goes to the line of a problem, again with every click, and says what is allowed', async () => {
+it('selects the line of a problem on every click and shows the allowed values', async () => {
   const user = userEvent.setup();
-  render(<Pair />);
+  render(<EditorWithProblems />);
   expect(screen.getByText('Allowed: one, three')).toBeVisible();
   expect(screen.getByText('Did you mean “three”?')).toBeVisible();
   for (let i = 0; i < 2; i++) {
@@ -60,7 +60,7 @@ it('goes to the line of a problem, again with every click, and says what is allo
   expect(field()).toBeInvalid();
 });
 
-it('says in German, and mildly, what is passed over', async () => {
+it('shows ignored settings as neutral notices, in German', async () => {
   const open = vi.fn();
   const what = '"escalate_to" is not known here and does nothing.';
   render(
@@ -76,7 +76,7 @@ it('says in German, and mildly, what is passed over', async () => {
   expect(open).toHaveBeenCalledWith('sla/a.yaml', 27);
 });
 
-it('shows nothing where nothing is wrong', () => {
+it('renders nothing without problems or notices', () => {
   render(
     <MantineProvider>
       <ProblemList problems={[]} open={vi.fn()} />
@@ -86,10 +86,10 @@ it('shows nothing where nothing is wrong', () => {
   expect(screen.queryByRole('region')).toBeNull();
 });
 
-it('indents by Tab, saves by Ctrl S, and lets go by Escape', async () => {
+it('indents on Tab, saves on Ctrl+S and leaves on Escape', async () => {
   const user = userEvent.setup();
   const [onSave, onLeave] = [vi.fn(), vi.fn()];
-  render(<Pair start="a: b" onSave={onSave} onLeave={onLeave} />);
+  render(<EditorWithProblems start="a: b" onSave={onSave} onLeave={onLeave} />);
   await user.click(field());
   field().setSelectionRange(0, 0);
   await user.tab();

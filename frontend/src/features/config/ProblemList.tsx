@@ -3,10 +3,10 @@ import type { ConfigProblem } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import classes from './config.module.css';
 
-type Open = (path: string, line: number) => void;
+type OpenAtLine = (path: string, line: number) => void;
 
-/** What is wrong in the draft, by file and line, with what would be allowed. A click goes to the line. */
-export function ProblemList({ problems, open }: { problems: readonly ConfigProblem[]; open: Open }) {
+/** Lists the draft's validation errors by file and line, with the allowed values. A click jumps to the line. */
+export function ProblemList({ problems, open }: { problems: readonly ConfigProblem[]; open: OpenAtLine }) {
   const t = useText();
   return (
     <Findings
@@ -20,8 +20,8 @@ export function ProblemList({ problems, open }: { problems: readonly ConfigProbl
   );
 }
 
-/** What the files hold that does nothing here; it hinders nobody. */
-export function NoticeList({ notices, open }: { notices: readonly ConfigProblem[]; open: Open }) {
+/** Lists settings in the files that have no effect. They do not block publishing. */
+export function NoticeList({ notices, open }: { notices: readonly ConfigProblem[]; open: OpenAtLine }) {
   const t = useText();
   return (
     <Findings
@@ -41,7 +41,7 @@ interface FindingsProps {
   icon: Icon;
   title: string;
   hint: string;
-  open: Open;
+  open: OpenAtLine;
 }
 
 function Findings({ found, tone, icon: Picture, title, hint, open }: FindingsProps) {
@@ -53,23 +53,23 @@ function Findings({ found, tone, icon: Picture, title, hint, open }: FindingsPro
         <Picture size={16} stroke={1.5} aria-hidden /> <b>{title}.</b> {hint}
       </p>
       <ul>
-        {found.map((one, i) => (
-          <li key={`${one.file}:${String(one.line)}:${String(i)}`}>
+        {found.map((finding, i) => (
+          <li key={`${finding.file}:${String(finding.line)}:${String(i)}`}>
             <button
               type="button"
               onClick={() => {
-                open(one.file, one.line);
+                open(finding.file, finding.line);
               }}
-              aria-label={t.config.jump(one.file, one.line)}
+              aria-label={t.config.jump(finding.file, finding.line)}
             >
-              {one.file}, {t.config.line(one.line)}
+              {finding.file}, {t.config.line(finding.line)}
             </button>
             <span>
-              {t.config.found(one.what)}
-              {one.meant !== undefined && <b> {t.config.meant(one.meant)}</b>}
+              {t.config.found(finding.what)}
+              {finding.meant !== undefined && <b> {t.config.meant(finding.meant)}</b>}
             </span>
-            {one.allowed !== undefined && one.allowed !== '' && (
-              <span className={classes.allowed}>{t.config.allowed(one.allowed)}</span>
+            {finding.allowed !== undefined && finding.allowed !== '' && (
+              <span className={classes.allowed}>{t.config.allowed(finding.allowed)}</span>
             )}
           </li>
         ))}

@@ -7,7 +7,7 @@ import { LanguageContext } from '@/state/language';
 import type { Language } from '@/lib/i18n';
 import { PublishOutcome } from './PublishOutcome';
 
-function show(outcome: Publication, language: Language = 'en') {
+function renderOutcome(outcome: Publication, language: Language = 'en') {
   const [open, close] = [vi.fn(), vi.fn()];
   render(
     <MantineProvider>
@@ -26,14 +26,14 @@ it.each([
   ['conflict', 'alert', /same lines.*Your draft is kept/],
   ['refused', 'alert', /refused.*Your draft is kept/],
   ['nothing', 'status', /nothing to publish/],
-] as const)('says in a sentence what became of it: %s', (state, role, words) => {
-  show({ state, commit: 'a' });
+] as const)('describes the outcome: %s', (state, role, words) => {
+  renderOutcome({ state, commit: 'a' });
   expect(screen.getByRole(role)).toHaveTextContent(words);
 });
 
-it('leads to each problem and to each file that both changed', async () => {
+it('links to each problem and each conflicting file', async () => {
   const user = userEvent.setup();
-  const { open, close } = show({
+  const { open, close } = renderOutcome({
     state: 'refused',
     commit: 'a',
     problems: [{ file: 'roles.yaml', line: 7, column: 1, what: 'Unknown role' }],
@@ -47,7 +47,7 @@ it('leads to each problem and to each file that both changed', async () => {
   expect(close).toHaveBeenCalledOnce();
 });
 
-it('speaks German', () => {
-  show({ state: 'conflict', commit: 'a' }, 'de');
+it('is translated into German', () => {
+  renderOutcome({ state: 'conflict', commit: 'a' }, 'de');
   expect(screen.getByRole('alert')).toHaveTextContent(/dieselben Zeilen/);
 });

@@ -5,7 +5,7 @@ import { useText } from '@/state/language';
 import type { Tone } from '@/ui/tokens';
 import classes from './config.module.css';
 
-const looks: Record<Publication['state'], [Tone, Icon]> = {
+const appearance: Record<Publication['state'], [Tone, Icon]> = {
   published: ['good', IconCircleCheck],
   merged: ['good', IconCircleCheck],
   waiting: ['busy', IconHourglass],
@@ -20,36 +20,36 @@ interface PublishOutcomeProps {
   close: () => void;
 }
 
-/** What became of a publication, in a sentence, with the way on where there is something to do. */
+/** Describes the result of publishing, with links to any problems or conflicting files. */
 export function PublishOutcome({ outcome, open, close }: PublishOutcomeProps) {
   const t = useText();
-  const [tone, Picture] = looks[outcome.state];
-  const bad = outcome.state === 'conflict' || outcome.state === 'refused';
+  const [tone, OutcomeIcon] = appearance[outcome.state];
+  const failed = outcome.state === 'conflict' || outcome.state === 'refused';
   const problems = outcome.problems ?? [];
   const conflicts = outcome.conflicts ?? [];
   return (
     <div
       className={classes.outcome}
-      role={bad ? 'alert' : 'status'}
+      role={failed ? 'alert' : 'status'}
       style={{ ['--tone' as string]: `var(--hf-${tone})`, ['--soft' as string]: `var(--hf-${tone}Soft)` }}
     >
-      <Picture size={18} stroke={1.5} aria-hidden />
+      <OutcomeIcon size={18} stroke={1.5} aria-hidden />
       <div>
         <p>{t.config.result[outcome.state]}</p>
         {problems.length > 0 && (
           <ul>
-            {problems.map((one, i) => (
+            {problems.map((problem, i) => (
               <li key={i}>
                 <button
                   type="button"
                   onClick={() => {
-                    open(one.file, one.line);
+                    open(problem.file, problem.line);
                   }}
                 >
-                  {one.file}, {t.config.line(one.line)}
+                  {problem.file}, {t.config.line(problem.line)}
                 </button>{' '}
-                {t.config.found(one.what)}
-                {one.allowed !== undefined && one.allowed !== '' && ` ${t.config.allowed(one.allowed)}`}
+                {t.config.found(problem.what)}
+                {problem.allowed !== undefined && problem.allowed !== '' && ` ${t.config.allowed(problem.allowed)}`}
               </li>
             ))}
           </ul>

@@ -4,10 +4,10 @@ import { type Group, textsOf } from './formValue';
 
 export const periods = ['day', 'week', 'month', 'year'] as const;
 
-/** On which days of its week, month or year something comes back. */
+/** Edits the days of the week, month or year on which something recurs. */
 export function Days({ value, set }: { value: Group; set: (name: string, next: unknown) => void }) {
   const t = useText();
-  const every = periods.find((one) => one === value['every']);
+  const every = periods.find((period) => period === value['every']);
   return (
     <>
       {every === 'week' && (

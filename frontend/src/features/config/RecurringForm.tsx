@@ -11,17 +11,17 @@ import { Entry } from './CommitInput';
 import classes from './sla.module.css';
 import { Opens } from './NextOccurrences';
 
-const shifts = ['next open day', 'open day before', 'left out'] as const;
+const closedDayRules = ['next open day', 'open day before', 'left out'] as const;
 
 interface RecurringFormProps {
   value: Group;
-  /** when it comes next, and the time zone of that */
+  /** The next occurrences; `zone` is their time zone. */
   next: readonly { from: string; to: string }[];
   zone: string | undefined;
   change: ChangeValue;
 }
 
-/** A record that comes back: when, and what it says. */
+/** Edits a recurring record: its schedule and its field values. */
 export function RecurringForm({ value, next, zone, change }: RecurringFormProps) {
   const t = useText();
   const state = useQuery(queries.config());
@@ -29,9 +29,9 @@ export function RecurringForm({ value, next, zone, change }: RecurringFormProps)
   const kind = textOf(value, 'kind') === '' ? 'request' : textOf(value, 'kind');
   const { detail } = useKind(kind);
   const set = (name: string, next: unknown) => {
-    change((now) => withValue(now, name, next));
+    change((current) => withValue(current, name, next));
   };
-  const every = periods.find((one) => one === value['every']);
+  const every = periods.find((option) => option === value['every']);
   const calendars = (state.data?.files ?? [])
     .filter((file) => file.path.startsWith('calendars/'))
     .map((file) => file.path.replace(/^calendars\/|\.yaml$/g, ''));
@@ -50,8 +50,8 @@ export function RecurringForm({ value, next, zone, change }: RecurringFormProps)
           allowDeselect={false}
           value={kind}
           data={kinds
-            .filter((one) => one.traits.includes('staged'))
-            .map((one) => ({ value: one.name, label: t.common.word(one.label) }))}
+            .filter((option) => option.traits.includes('staged'))
+            .map((option) => ({ value: option.name, label: t.common.word(option.label) }))}
           onChange={(next) => {
             set('kind', next === 'request' ? '' : next);
           }}
@@ -62,9 +62,9 @@ export function RecurringForm({ value, next, zone, change }: RecurringFormProps)
           placeholder={t.automation.choose}
           allowDeselect={false}
           value={every ?? null}
-          data={periods.map((one) => ({ value: one, label: t.recurring.periods[one] }))}
+          data={periods.map((option) => ({ value: option, label: t.recurring.periods[option] }))}
           onChange={(next) => {
-            change((now) => withValue(withValue(now, 'every', next ?? ''), 'days', []));
+            change((current) => withValue(withValue(current, 'every', next ?? ''), 'days', []));
           }}
         />
         <WholeNumberInput
@@ -104,11 +104,11 @@ export function RecurringForm({ value, next, zone, change }: RecurringFormProps)
         <Select
           size="xs"
           label={t.recurring.closed}
-          value={textOf(value, 'closed') === '' ? shifts[0] : textOf(value, 'closed')}
-          data={shifts.map((one) => ({ value: one, label: t.recurring.shifts[one] }))}
+          value={textOf(value, 'closed') === '' ? closedDayRules[0] : textOf(value, 'closed')}
+          data={closedDayRules.map((option) => ({ value: option, label: t.recurring.shifts[option] }))}
           allowDeselect={false}
           onChange={(next) => {
-            set('closed', next === shifts[0] ? '' : next);
+            set('closed', next === closedDayRules[0] ? '' : next);
           }}
         />
       </div>
@@ -119,7 +119,7 @@ export function RecurringForm({ value, next, zone, change }: RecurringFormProps)
             detail={detail}
             fields={groupOf(value, 'fields')}
             change={(fields) => {
-              change((now) => withValue(now, 'fields', fields(groupOf(now, 'fields'))));
+              change((current) => withValue(current, 'fields', fields(groupOf(current, 'fields'))));
             }}
           />
           <TagsInput

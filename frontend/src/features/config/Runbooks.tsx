@@ -11,13 +11,13 @@ import { Empty, Loaded } from '@/ui/states';
 import classes from './config.module.css';
 
 interface RunbooksProps {
-  /** the path of the open one; the first where there is no such */
+  /** The path of the open runbook. The first runbook is shown if none has this path. */
   shown: string;
   choose: (path: string) => void;
   edit: (path: string) => void;
 }
 
-/** The runbooks that are in force, to read. */
+/** Shows the published runbooks for reading. */
 export function Runbooks({ shown, choose, edit }: RunbooksProps) {
   const t = useText();
   const language = useLanguage();
@@ -25,7 +25,7 @@ export function Runbooks({ shown, choose, edit }: RunbooksProps) {
   return (
     <Loaded query={query}>
       {({ runbooks }) => {
-        const open = runbooks.find((one) => one.path === shown) ?? runbooks[0];
+        const open = runbooks.find((runbook) => runbook.path === shown) ?? runbooks[0];
         if (open === undefined)
           return (
             <Empty
@@ -44,17 +44,17 @@ export function Runbooks({ shown, choose, edit }: RunbooksProps) {
           <div className={classes.files}>
             <nav className={classes.tree} aria-label={t.config.runbooks}>
               <div className={classes.treeFiles}>
-                {runbooks.map((one) => (
+                {runbooks.map((runbook) => (
                   <button
-                    key={one.path}
+                    key={runbook.path}
                     type="button"
                     className={classes.runbook}
-                    aria-current={one.path === open.path}
+                    aria-current={runbook.path === open.path}
                     onClick={() => {
-                      choose(one.path);
+                      choose(runbook.path);
                     }}
                   >
-                    {one.title}
+                    {runbook.title}
                   </button>
                 ))}
               </div>

@@ -20,20 +20,20 @@ import {
 import { Entry } from './CommitInput';
 import classes from './sla.module.css';
 
-const clocks = ['first_response', 'next_update', 'resolution', 'approval', 'agreement'] as const;
-const teamsMax = 200;
+const timers = ['first_response', 'next_update', 'resolution', 'approval', 'agreement'] as const;
+const maxTeams = 200;
 
-interface MannerFormProps {
+interface SlaOptionsFormProps {
   value: Group;
   change: ChangeValue;
 }
 
-/** What a service level says beyond its promises: how its clocks run, whom they tell on the way, and what is agreed with teams and suppliers. */
-export function MannerForm({ value, change }: MannerFormProps) {
+/** Edits an SLA's options other than its targets: timer behaviour, escalation steps, and agreements with teams and suppliers. */
+export function MannerForm({ value, change }: SlaOptionsFormProps) {
   const t = useText();
   const german = useLanguage() === 'de';
   const set = (name: string, next: unknown) => {
-    change((now) => withValue(now, name, next));
+    change((current) => withValue(current, name, next));
   };
   return (
     <>
@@ -65,21 +65,21 @@ export function MannerForm({ value, change }: MannerFormProps) {
             placeholder={t.levels.decisionHint}
             wrong={t.levels.targetBad}
             commit={(text) => {
-              const written = targetOf(text);
-              if (written === null) return false;
-              set('approval', written);
+              const duration = targetOf(text);
+              if (duration === null) return false;
+              set('approval', duration);
               return true;
             }}
           />
         </div>
       </section>
-      <Steps value={value} change={change} />
+      <EscalationSteps value={value} change={change} />
       <Agreements value={value} change={change} />
     </>
   );
 }
 
-function Steps({ value, change }: MannerFormProps) {
+function EscalationSteps({ value, change }: SlaOptionsFormProps) {
   const t = useText();
   const german = useLanguage() === 'de';
   const all = groupsOf(value, 'steps');
@@ -87,22 +87,22 @@ function Steps({ value, change }: MannerFormProps) {
     <section className={classes.section} aria-label={t.levels.steps}>
       <h3 className={classes.title}>{t.levels.steps}</h3>
       <p className={classes.hint}>{t.levels.stepsHint}</p>
-      {clocks.map((clock) => (
+      {timers.map((clock) => (
         <div key={clock} className={classes.step}>
           <span>{t.levels.clocks[clock]}</span>
           <Entry
             label={`${t.levels.steps}: ${t.levels.clocks[clock]}`}
             value={stepsShown(
-              all.filter((one) => textOf(one, 'clock') === clock).flatMap((one) => textsOf(one, 'at')),
+              all.filter((entry) => textOf(entry, 'clock') === clock).flatMap((entry) => textsOf(entry, 'at')),
               german,
             )}
             wrong={t.levels.stepsBad}
             commit={(text) => {
               const at = stepsOf(text);
               if (at === null) return false;
-              change((now) => {
-                const others = groupsOf(now, 'steps').filter((one) => textOf(one, 'clock') !== clock);
-                return withValue(now, 'steps', at.length === 0 ? others : [...others, { clock, at }]);
+              change((current) => {
+                const others = groupsOf(current, 'steps').filter((entry) => textOf(entry, 'clock') !== clock);
+                return withValue(current, 'steps', at.length === 0 ? others : [...others, { clock, at }]);
               });
               return true;
             }}
@@ -113,29 +113,31 @@ function Steps({ value, change }: MannerFormProps) {
   );
 }
 
-function Agreements({ value, change }: MannerFormProps) {
+function Agreements({ value, change }: SlaOptionsFormProps) {
   const t = useText();
   const german = useLanguage() === 'de';
   const priorities = choicesOf(useMeta(), 'incident', 'priority');
   const files = useQuery(queries.config()).data?.files ?? [];
-  const teams = useQuery(queries.recordPage(['team'], { view: 'all', sort: 'title' }, 0, teamsMax)).data?.rows ?? [];
+  const teams = useQuery(queries.recordPage(['team'], { view: 'all', sort: 'title' }, 0, maxTeams)).data?.rows ?? [];
   const calendars = files
     .filter((file) => file.path.startsWith('calendars/'))
     .map((file) => file.path.replace(/^calendars\/|\.yaml$/g, ''));
-  const agreed = groupsOf(value, 'agreements');
-  const free = teams.map((team) => team.title).filter((title) => !agreed.some((one) => textOf(one, 'team') === title));
+  const agreements = groupsOf(value, 'agreements');
+  const availableTeams = teams
+    .map((team) => team.title)
+    .filter((title) => !agreements.some((entry) => textOf(entry, 'team') === title));
   const edit = (at: number, name: string, next: unknown) => {
-    change((now) => {
-      const all = groupsOf(now, 'agreements');
-      return { ...now, agreements: replaced(all, at, withValue(all[at] ?? {}, name, next)) };
+    change((current) => {
+      const all = groupsOf(current, 'agreements');
+      return { ...current, agreements: replaced(all, at, withValue(all[at] ?? {}, name, next)) };
     });
   };
   return (
     <section className={classes.section} aria-label={t.levels.agreements}>
       <h3 className={classes.title}>{t.levels.agreements}</h3>
       <p className={classes.hint}>{t.levels.agreementsHint}</p>
-      {agreed.map((one, i) => {
-        const team = textOf(one, 'team');
+      {agreements.map((entry, i) => {
+        const team = textOf(entry, 'team');
         return (
           <div key={`${team}-${String(i)}`} className={classes.agreement}>
             <span className="ellipsis" title={team}>
@@ -143,12 +145,12 @@ function Agreements({ value, change }: MannerFormProps) {
             </span>
             <Entry
               label={`${t.levels.within}: ${team}`}
-              value={targetShown(textOf(one, 'within'), german)}
+              value={targetShown(textOf(entry, 'within'), german)}
               wrong={t.levels.targetBad}
               commit={(text) => {
-                const written = targetOf(text);
-                if (written === null || written === '') return false;
-                edit(i, 'within', written);
+                const duration = targetOf(text);
+                if (duration === null || duration === '') return false;
+                edit(i, 'within', duration);
                 return true;
               }}
             />
@@ -156,7 +158,7 @@ function Agreements({ value, change }: MannerFormProps) {
               size="xs"
               aria-label={`${t.levels.calendar}: ${team}`}
               allowDeselect={false}
-              value={textOf(one, 'calendar')}
+              value={textOf(entry, 'calendar')}
               data={[{ value: '', label: t.levels.always }, ...calendars]}
               onChange={(next) => {
                 edit(i, 'calendar', next ?? '');
@@ -165,8 +167,8 @@ function Agreements({ value, change }: MannerFormProps) {
             <MultiSelect
               size="xs"
               aria-label={`${t.levels.priorities}: ${team}`}
-              placeholder={textsOf(one, 'priorities').length === 0 ? t.levels.allPriorities : ''}
-              value={textsOf(one, 'priorities')}
+              placeholder={textsOf(entry, 'priorities').length === 0 ? t.levels.allPriorities : ''}
+              value={textsOf(entry, 'priorities')}
               data={priorities.map(({ key, label }) => ({ value: key, label: t.common.word(label) }))}
               onChange={(next) => {
                 edit(i, 'priorities', next);
@@ -178,11 +180,11 @@ function Agreements({ value, change }: MannerFormProps) {
               size={24}
               aria-label={t.levels.remove(team)}
               onClick={() => {
-                change((now) =>
+                change((current) =>
                   withValue(
-                    now,
+                    current,
                     'agreements',
-                    groupsOf(now, 'agreements').filter((_one, at) => at !== i),
+                    groupsOf(current, 'agreements').filter((_one, at) => at !== i),
                   ),
                 );
               }}
@@ -199,10 +201,13 @@ function Agreements({ value, change }: MannerFormProps) {
           aria-label={t.levels.addParty}
           placeholder={t.levels.addParty}
           value={null}
-          data={[...new Set(free)]}
+          data={[...new Set(availableTeams)]}
           onChange={(team) => {
             if (team !== null)
-              change((now) => ({ ...now, agreements: [...groupsOf(now, 'agreements'), { team, within: '8 hours' }] }));
+              change((current) => ({
+                ...current,
+                agreements: [...groupsOf(current, 'agreements'), { team, within: '8 hours' }],
+              }));
           }}
         />
       </div>

@@ -5,12 +5,12 @@ import { keys } from '@/bridge/keys';
 import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 
-/** What newer versions of the program bring along for a site to begin with, and this one lacks. */
+/** Offers to add the starter configuration files that came with newer versions and that this site lacks. */
 export function StarterNews() {
   const t = useText();
   const client = useQueryClient();
   const { data } = useQuery({ queryKey: keys.starterUpdates, queryFn: ({ signal }) => api.starterUpdates(signal) });
-  const take = useMutation({
+  const applyUpdates = useMutation({
     mutationFn: api.applyStarterUpdates,
     onSuccess: () => client.invalidateQueries({ queryKey: keys.configAll }),
     onError: toastError,
@@ -30,9 +30,9 @@ export function StarterNews() {
       <Button
         variant="default"
         size="compact-sm"
-        loading={take.isPending}
+        loading={applyUpdates.isPending}
         onClick={() => {
-          take.mutate();
+          applyUpdates.mutate();
         }}
       >
         {t.starterNews.take}

@@ -7,15 +7,15 @@ import { isFolder, topics } from './topicList';
 
 interface TopicsProps {
   files: readonly ConfigFileInfo[];
-  /** the folder whose topic alone is shown; empty for all */
+  /** Restricts the list to the topic of this folder. Empty shows all topics. */
   only: string;
-  /** asks for the name of a new file in a folder */
+  /** Prompts for the name of a new file in a folder. */
   begin: (folder: string) => void;
 }
 
-const nameOf = (path: string): string => path.replaceAll(/^.*\/|\.yaml$/g, '').replaceAll('-', ' ');
+const displayName = (path: string): string => path.replaceAll(/^.*\/|\.yaml$/g, '').replaceAll('-', ' ');
 
-/** Leads to the forms by what they are about, for whoever does not know the files. */
+/** Lists the configuration by topic, for users who do not know the file layout. */
 export function Topics({ files, only, begin }: TopicsProps) {
   const t = useText();
   const language = useLanguage();
@@ -30,7 +30,7 @@ export function Topics({ files, only, begin }: TopicsProps) {
               .filter((file) => file.path.startsWith(path))
               .map((file) => (
                 <Link key={file.path} to="/configuration" search={{ file: file.path }}>
-                  {isFolder(path) ? nameOf(file.path) : label[language]}
+                  {isFolder(path) ? displayName(file.path) : label[language]}
                 </Link>
               ))}
             {isFolder(path) && (

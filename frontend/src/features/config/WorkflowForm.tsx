@@ -27,40 +27,40 @@ import {
 const stateWidth = 146;
 const phases = ['open', 'paused', 'resolved', 'closed'] as const;
 
-interface LifecycleFormProps {
-  /** the kind of records that go through it */
+interface WorkflowFormProps {
+  /** The kind of record that the workflow applies to. */
   kind: string;
   value: Group;
   change: ChangeValue;
 }
 
-/** A life cycle as a graph: its states, the steps between them, and what belongs to the state that is chosen. */
-export function LifecycleForm({ kind, value, change }: LifecycleFormProps) {
+/** Edits a workflow: a graph of its states and transitions, and the settings of the selected state. */
+export function LifecycleForm({ kind, value, change }: WorkflowFormProps) {
   const t = useText();
   const { detail } = useKind(kind);
   const states = groupsOf(value, 'states');
   const [chosen, setChosen] = useState('');
-  const state = states.find((one) => textOf(one, 'key') === chosen) ?? states[0];
+  const state = states.find((candidate) => textOf(candidate, 'key') === chosen) ?? states[0];
   return (
     <div className={classes.lifecycle}>
       <div style={{ width: stateWidth + 2 * sideWidth }}>
-        <Graph value={value} chosen={state === undefined ? '' : textOf(state, 'key')} choose={setChosen} />
+        <WorkflowGraph value={value} chosen={state === undefined ? '' : textOf(state, 'key')} choose={setChosen} />
         <NewItem
           label={t.editors.newState}
           add={(label) => {
             setChosen(withNewState(value, label).key);
-            change((now) => withNewState(now, label).value);
+            change((current) => withNewState(current, label).value);
           }}
         />
       </div>
       {state !== undefined && (
-        <State key={textOf(state, 'key')} state={state} value={value} detail={detail} change={change} />
+        <StateEditor key={textOf(state, 'key')} state={state} value={value} detail={detail} change={change} />
       )}
     </div>
   );
 }
 
-function Graph({ value, chosen, choose }: { value: Group; chosen: string; choose: (key: string) => void }) {
+function WorkflowGraph({ value, chosen, choose }: { value: Group; chosen: string; choose: (key: string) => void }) {
   const t = useText();
   const states = groupsOf(value, 'states');
   const at = states.findIndex((state) => textOf(state, 'key') === chosen);
@@ -119,19 +119,19 @@ function Graph({ value, chosen, choose }: { value: Group; chosen: string; choose
   );
 }
 
-interface StateProps {
+interface StateEditorProps {
   state: Group;
   value: Group;
   detail: KindDetail | undefined;
   change: ChangeValue;
 }
 
-function State({ state, value, detail, change }: StateProps) {
+function StateEditor({ state, value, detail, change }: StateEditorProps) {
   const t = useText();
   const key = textOf(state, 'key');
   const label = t.common.word(textOf(state, 'label'));
   const set = (name: string, next: unknown) => {
-    change((now) => withState(now, key, name, next));
+    change((current) => withState(current, key, name, next));
   };
   return (
     <section className={classes.section} aria-label={label}>
@@ -152,7 +152,7 @@ function State({ state, value, detail, change }: StateProps) {
           if (next !== null) set('phase', next);
         }}
       />
-      <Required
+      <RequiredFieldsSelect
         detail={detail}
         label={t.editors.needs}
         value={textsOf(state, 'required')}
@@ -178,10 +178,10 @@ function State({ state, value, detail, change }: StateProps) {
         checked={state['initial'] === true}
         disabled={state['initial'] === true}
         onChange={() => {
-          change((now) => withInitial(now, key));
+          change((current) => withInitial(current, key));
         }}
       />
-      <Steps from={key} value={value} detail={detail} change={change} />
+      <TransitionsEditor from={key} value={value} detail={detail} change={change} />
       {state['initial'] !== true && (
         <div>
           <Button
@@ -189,7 +189,7 @@ function State({ state, value, detail, change }: StateProps) {
             variant="subtle"
             color="red"
             onClick={() => {
-              change((now) => withoutState(now, key));
+              change((current) => withoutState(current, key));
             }}
           >
             {t.editors.removeState}
@@ -200,15 +200,15 @@ function State({ state, value, detail, change }: StateProps) {
   );
 }
 
-interface RequiredProps {
+interface RequiredFieldsSelectProps {
   detail: KindDetail | undefined;
   label: string;
   value: string[];
   commit: (fields: string[]) => void;
 }
 
-/** Fields that have to be filled in, by what people call them. */
-function Required({ detail, label, value, commit }: RequiredProps) {
+/** Selects required fields by their labels. */
+function RequiredFieldsSelect({ detail, label, value, commit }: RequiredFieldsSelectProps) {
   const t = useText();
   const fields = (detail?.fields ?? []).filter(
     (field) => !field.readOnly && !['number', 'list', 'state', 'counter'].includes(field.rule) && field.type !== 'link',
@@ -217,7 +217,7 @@ function Required({ detail, label, value, commit }: RequiredProps) {
     value: field.name.replace(/^own_/, ''),
     label: fieldLabel(t, field.name, field.label),
   }));
-  const others = value.filter((name) => !known.some((one) => one.value === name));
+  const others = value.filter((name) => !known.some((candidate) => candidate.value === name));
   return (
     <MultiSelect
       size="xs"
@@ -231,60 +231,60 @@ function Required({ detail, label, value, commit }: RequiredProps) {
   );
 }
 
-function Steps({ from, value, detail, change }: { from: string } & Omit<StateProps, 'state'>) {
+function TransitionsEditor({ from, value, detail, change }: { from: string } & Omit<StateEditorProps, 'state'>) {
   const t = useText();
   const roles = choicesOf(useMeta(), 'person', 'roles');
   const states = groupsOf(value, 'states');
-  const steps = groupsOf(value, 'transitions').filter((step) => textOf(step, 'from') === from);
-  const nameOf = (key: string) =>
+  const transitions = groupsOf(value, 'transitions').filter((transition) => textOf(transition, 'from') === from);
+  const stateLabel = (key: string) =>
     t.common.word(textOf(states.find((state) => textOf(state, 'key') === key) ?? {}, 'label') || key);
-  const free = states
+  const availableTargets = states
     .map((state) => textOf(state, 'key'))
-    .filter((key) => key !== from && !steps.some((step) => textOf(step, 'to') === key));
+    .filter((key) => key !== from && !transitions.some((transition) => textOf(transition, 'to') === key));
   return (
     <section className={classes.section} aria-label={t.editors.steps}>
       <h4 className={classes.title}>{t.editors.steps}</h4>
       <ul className={classes.steps}>
-        {steps.map((step) => {
-          const to = textOf(step, 'to');
+        {transitions.map((transition) => {
+          const to = textOf(transition, 'to');
           const set = (name: string, next: unknown) => {
-            change((now) => withStep(now, from, to, name, next));
+            change((current) => withStep(current, from, to, name, next));
           };
           return (
             <li key={to}>
               <div className={classes.step}>
-                <span className="ellipsis">→ {nameOf(to)}</span>
+                <span className="ellipsis">→ {stateLabel(to)}</span>
                 <Entry
-                  label={t.editors.button(nameOf(to))}
-                  value={textOf(step, 'label')}
+                  label={t.editors.button(stateLabel(to))}
+                  value={textOf(transition, 'label')}
                   commit={(text) => (text === '' ? false : void set('label', text))}
                 />
                 <ActionIcon
                   variant="subtle"
                   color="gray"
                   size={24}
-                  aria-label={t.editors.removeStep(nameOf(to))}
+                  aria-label={t.editors.removeStep(stateLabel(to))}
                   onClick={() => {
-                    change((now) => withoutStep(now, from, to));
+                    change((current) => withoutStep(current, from, to));
                   }}
                 >
                   <IconX size={14} stroke={1.5} aria-hidden />
                 </ActionIcon>
               </div>
-              <details open={textsOf(step, 'roles').length + textsOf(step, 'required').length > 0}>
+              <details open={textsOf(transition, 'roles').length + textsOf(transition, 'required').length > 0}>
                 <summary className={classes.hint}>{t.editors.conditions}</summary>
-                <Required
+                <RequiredFieldsSelect
                   detail={detail}
                   label={t.editors.needsToo}
-                  value={textsOf(step, 'required')}
+                  value={textsOf(transition, 'required')}
                   commit={(next) => void set('required', next)}
                 />
                 <MultiSelect
                   size="xs"
                   label={t.editors.roles}
-                  placeholder={textsOf(step, 'roles').length === 0 ? t.editors.everybody : ''}
+                  placeholder={textsOf(transition, 'roles').length === 0 ? t.editors.everybody : ''}
                   data={roles.map((role) => ({ value: role.key, label: t.common.word(role.label) }))}
-                  value={textsOf(step, 'roles')}
+                  value={textsOf(transition, 'roles')}
                   onChange={(next) => {
                     set('roles', next);
                   }}
@@ -294,15 +294,15 @@ function Steps({ from, value, detail, change }: { from: string } & Omit<StatePro
           );
         })}
       </ul>
-      {free.length > 0 && (
+      {availableTargets.length > 0 && (
         <Select
           size="xs"
           aria-label={t.editors.newStepTo}
           placeholder={t.editors.newStepTo}
-          data={free.map((key) => ({ value: key, label: nameOf(key) }))}
+          data={availableTargets.map((key) => ({ value: key, label: stateLabel(key) }))}
           value={null}
           onChange={(to) => {
-            if (to !== null) change((now) => withNewStep(now, from, to));
+            if (to !== null) change((current) => withNewStep(current, from, to));
           }}
         />
       )}

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { choicesCalled, freshField, withType } from './customFields';
 
-it('keeps the key of a choice that gets another name, and gives new ones a key of their own', () => {
+it('keeps the key of a renamed choice and generates keys for new choices', () => {
   const field = {
     choices: [
       { key: 'red', label: 'Red', means: 'stop' },
@@ -19,13 +19,13 @@ it('keeps the key of a choice that gets another name, and gives new ones a key o
   ]);
 });
 
-it('makes keys that the configuration takes, whatever a field is called', () => {
+it('generates a valid key from any label', () => {
   expect(freshField('Größe (m²)', ['size'])).toEqual({ key: 'grosse_m', label: 'Größe (m²)', type: 'text' });
   expect(freshField('5G', [])).toMatchObject({ key: 'field_5g' });
   expect(freshField('a'.repeat(80), [])['key']).toHaveLength(36);
 });
 
-it('forgets what only the former type has', () => {
+it('drops the settings that only apply to the previous type', () => {
   const field = { key: 'a', label: 'A', type: 'number', unit: 'GB', unique: true, required: true };
   expect(withType(field, 'text')).toEqual({ key: 'a', label: 'A', type: 'text', unique: true, required: true });
   expect(withType(field, 'date')).toEqual({ key: 'a', label: 'A', type: 'date', required: true });

@@ -1,6 +1,6 @@
 import { type Group, groupsOf, keyFor, textOf, withValue } from './formValue';
 
-/** What a field of one's own can hold, as its file names it. */
+/** The types of custom fields, as written in the configuration file. */
 export const ownTypes = [
   'text',
   'long_text',
@@ -16,8 +16,8 @@ export type OwnType = (typeof ownTypes)[number];
 
 export const isOwnType = (word: string): word is OwnType => (ownTypes as readonly string[]).includes(word);
 
-/** What belongs to one type alone goes when a field gets another one. */
-const only: Readonly<Record<string, readonly OwnType[]>> = {
+/** The settings that apply only to certain types. They are dropped when a field changes to another type. */
+const typesBySetting: Readonly<Record<string, readonly OwnType[]>> = {
   choices: ['choice'],
   record: ['record'],
   unit: ['number'],
@@ -26,29 +26,30 @@ const only: Readonly<Record<string, readonly OwnType[]>> = {
 
 export function withType(field: Group, type: OwnType): Group {
   const kept = Object.fromEntries(
-    Object.entries(field).filter(([name]) => only[name] === undefined || only[name].includes(type)),
+    Object.entries(field).filter(([name]) => typesBySetting[name] === undefined || typesBySetting[name].includes(type)),
   );
   return { ...withValue(kept, 'type', type) };
 }
 
-/** A field under a name. Its key begins with a letter, as keys have to. */
+/** Returns a new text field with the given label. Its key starts with a letter, as the configuration requires. */
 export function freshField(label: string, taken: readonly string[]): Group {
-  const worded = /^\p{L}/u.test(label) ? label : `field ${label}`;
-  return { key: keyFor(worded.slice(0, 36), taken), label, type: 'text' };
+  const keySource = /^\p{L}/u.test(label) ? label : `field ${label}`;
+  return { key: keyFor(keySource.slice(0, 36), taken), label, type: 'text' };
 }
 
-/** Choices by what people call them. One that is called otherwise now keeps its key, because records hold that. */
+/** Returns the choices for a list of labels. A renamed choice keeps its key, because records store the key. */
 export function choicesCalled(field: Group, labels: readonly string[]): readonly Group[] {
   const before = groupsOf(field, 'choices');
-  const keys = before.map((one) => textOf(one, 'key'));
-  const made: Group[] = [];
+  const keys = before.map((choice) => textOf(choice, 'key'));
+  const choices: Group[] = [];
   for (const [i, label] of labels.entries()) {
-    const same = before.find((one) => textOf(one, 'label') === label);
-    const here = before[i];
-    const renamed = labels.length === before.length && here !== undefined && !labels.includes(textOf(here, 'label'));
-    if (same !== undefined) made.push(same);
-    else if (renamed) made.push({ ...here, label });
-    else made.push({ key: keyFor(label, [...keys, ...made.map((one) => textOf(one, 'key'))]), label });
+    const same = before.find((choice) => textOf(choice, 'label') === label);
+    const atSameIndex = before[i];
+    const renamed =
+      labels.length === before.length && atSameIndex !== undefined && !labels.includes(textOf(atSameIndex, 'label'));
+    if (same !== undefined) choices.push(same);
+    else if (renamed) choices.push({ ...atSameIndex, label });
+    else choices.push({ key: keyFor(label, [...keys, ...choices.map((choice) => textOf(choice, 'key'))]), label });
   }
-  return made;
+  return choices;
 }

@@ -4,20 +4,20 @@ import type { Feature, ScreenProps } from '@/records/feature';
 import { ConfigScreen } from './ConfigScreen';
 import { topics } from './topicList';
 
-const configurationWords = { en: 'Configuration', de: 'Konfiguration' };
+const configurationLabel = { en: 'Configuration', de: 'Konfiguration' };
 
 export const config: Feature = {
   kinds: [
     {
       kind: 'repository',
       icon: IconTool,
-      one: configurationWords,
-      many: configurationWords,
+      one: configurationLabel,
+      many: configurationLabel,
       list: { to: '/configuration' },
       page: '/configuration',
     },
   ],
-  places: [{ to: '/configuration', label: configurationWords, icon: IconTool, key: 'f', lower: true }],
+  places: [{ to: '/configuration', label: configurationLabel, icon: IconTool, key: 'f', lower: true }],
   innerPlaces: topics.map(({ path, label }) => ({
     to: '/configuration',
     search: { file: path },

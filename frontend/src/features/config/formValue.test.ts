@@ -10,11 +10,11 @@ it.each([
   ['25:00-26:00', null],
   ['morning', null],
   ['08:00', null],
-])('reads the hours %j', (text, hours) => {
+])('parses the hours %j', (text, hours) => {
   expect(hoursOf(text)).toEqual(hours);
 });
 
-it('leaves out what is empty, and keeps the order', () => {
+it('omits empty values and keeps the key order', () => {
   const day = { date: '2026-12-24', windows: ['08:00-12:00'], name: 'Christmas Eve' };
   expect(Object.keys(withValue(day, 'windows', ['09:00-12:00']))).toEqual(['date', 'windows', 'name']);
   expect(withValue(day, 'windows', [])).toEqual({ date: '2026-12-24', name: 'Christmas Eve' });
@@ -26,13 +26,13 @@ it.each([
   ['90 min.', '90 minutes', '90 Minuten'],
   ['1 working day, end of day', '1 working day, end of day', '1 Arbeitstag, Tagesende'],
   ['2 Arbeitstage', '2 working days', '2 Arbeitstage'],
-])('reads the target %j', (typed, written, german) => {
+])('parses the target %j', (typed, written, german) => {
   expect(targetOf(typed)).toBe(written);
   expect(targetShown(written, true)).toBe(german);
   expect(targetOf(german)).toBe(written);
 });
 
-it('takes no target that could mean several things', () => {
+it('rejects ambiguous or invalid targets', () => {
   expect(['4', '2 days', '2 Tage', '0 hours', '4 hours, end of day', 'soon'].map(targetOf)).toEqual(
     Array<null>(6).fill(null),
   );
@@ -45,7 +45,7 @@ it.each([
   ['2 working days before', null, ''],
   ['30 minutes', null, ''],
   ['0%', null, ''],
-])('reads the steps %j', (typed, written, german) => {
+])('parses the escalation steps %j', (typed, written, german) => {
   expect(stepsOf(typed)).toEqual(written);
   expect(stepsShown(written ?? [], true)).toBe(german);
 });

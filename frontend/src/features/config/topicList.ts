@@ -1,8 +1,8 @@
 import type { Words } from '@/lib/i18n';
 
-/** What people come to the configuration for. */
+/** A subject of the configuration, such as SLAs or macros. */
 export interface Topic {
-  /** its file, or its folder with a slash at the end */
+  /** The topic's file, or its folder with a trailing slash. */
   path: string;
   label: Words;
 }

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { groupsOf, textOf } from './formValue';
 import { arcsOf, sideWidth, withInitial, withNewState, withNewStep, withoutState, withoutStep } from './workflow';
 
-const cycle = {
+const workflow = {
   states: [
     { key: 'new', label: 'New', phase: 'open', initial: true },
     { key: 'held', label: 'On hold', phase: 'paused' },
@@ -14,11 +14,13 @@ const cycle = {
     { from: 'new', to: 'gone', label: 'Lose' },
   ],
 };
-const steps = (value: object) =>
-  groupsOf({ ...value }, 'transitions').map((step) => `${textOf(step, 'from')}>${textOf(step, 'to')}`);
+const transitions = (value: object) =>
+  groupsOf({ ...value }, 'transitions').map(
+    (transition) => `${textOf(transition, 'from')}>${textOf(transition, 'to')}`,
+  );
 
-it('draws steps forward on the right and back on the left, and none to a state that is not there', () => {
-  const arcs = arcsOf(cycle, 100);
+it('draws forward transitions on the right and backward ones on the left, and skips those to unknown states', () => {
+  const arcs = arcsOf(workflow, 100);
   expect(arcs.map(({ from, to }) => [from, to])).toEqual([
     [0, 1],
     [1, 0],
@@ -29,23 +31,23 @@ it('draws steps forward on the right and back on the left, and none to a state t
   expect(Math.min(...xs)).toBeGreaterThanOrEqual(0);
 });
 
-it('gives a new state a key of its own, and takes the steps of one that goes', () => {
-  const made = withNewState(cycle, 'On hold');
-  expect(made.key).toBe('on_hold');
-  expect(withNewState(made.value, 'On hold').key).toBe('on_hold_2');
-  expect(steps(withoutState(cycle, 'held'))).toEqual(['new>gone']);
+it("gives a new state a unique key, and removes a state's transitions with it", () => {
+  const added = withNewState(workflow, 'On hold');
+  expect(added.key).toBe('on_hold');
+  expect(withNewState(added.value, 'On hold').key).toBe('on_hold_2');
+  expect(transitions(withoutState(workflow, 'held'))).toEqual(['new>gone']);
 });
 
-it('puts a new step behind the others from its state, named after where it leads', () => {
-  const next = withNewStep(cycle, 'new', 'done');
-  expect(steps(next)).toEqual(['new>held', 'held>new', 'new>gone', 'new>done']);
+it('inserts a new transition after the others from its state and labels it with the target state', () => {
+  const next = withNewStep(workflow, 'new', 'done');
+  expect(transitions(next)).toEqual(['new>held', 'held>new', 'new>gone', 'new>done']);
   expect(groupsOf(next, 'transitions').at(-1)).toEqual({ from: 'new', to: 'done', label: 'Done' });
-  expect(steps(withoutStep(next, 'new', 'held'))).toEqual(['held>new', 'new>gone', 'new>done']);
+  expect(transitions(withoutStep(next, 'new', 'held'))).toEqual(['held>new', 'new>gone', 'new>done']);
 });
 
-it('lets new records begin in one state', () => {
+it('keeps exactly one initial state', () => {
   expect(
-    groupsOf(withInitial(cycle, 'held'), 'states')
+    groupsOf(withInitial(workflow, 'held'), 'states')
       .filter((state) => state['initial'] === true)
       .map((state) => textOf(state, 'key')),
   ).toEqual(['held']);

@@ -1,6 +1,6 @@
 import { groupsOf, type Group, keyFor, textOf, withValue } from './formValue';
 
-/** A step as it is drawn: from one row of states to another. */
+/** A transition as drawn: an SVG path between the rows of two states. */
 export interface Arc {
   from: number;
   to: number;
@@ -8,25 +8,30 @@ export interface Arc {
 }
 
 export const rowHeight = 46;
-/** how far the widest arc stands out, on either side of the states */
+/** The room in pixels for the widest arc on each side of the states. */
 export const sideWidth = 52;
 
-/** How far an arc stands out: the further it goes, the more, so that those within lie inside it. */
-const bulge = (rows: number, most: number): number => 12 + ((sideWidth - 16) * (rows - 1)) / Math.max(1, most - 1);
+/** Returns how far an arc extends sideways. Longer arcs extend further, so that shorter ones nest inside them. */
+const arcDepth = (rows: number, maxRows: number): number =>
+  12 + ((sideWidth - 16) * (rows - 1)) / Math.max(1, maxRows - 1);
 
 /**
- * Draws the steps beside the states, which stand below each other in the order of the file: forward on the right, back on the left. width is that of a state.
+ * Lays out the transitions beside the states, which are stacked in file order: forward ones on the right, backward ones on the left.
+ * `width` is the width of a state in pixels.
  */
 export function arcsOf(value: Group, width: number): Arc[] {
   const states = groupsOf(value, 'states').map((state) => textOf(state, 'key'));
-  const steps = groupsOf(value, 'transitions')
-    .map((step) => ({ from: states.indexOf(textOf(step, 'from')), to: states.indexOf(textOf(step, 'to')) }))
+  const transitions = groupsOf(value, 'transitions')
+    .map((transition) => ({
+      from: states.indexOf(textOf(transition, 'from')),
+      to: states.indexOf(textOf(transition, 'to')),
+    }))
     .filter(({ from, to }) => from >= 0 && to >= 0 && from !== to);
-  const most = Math.max(1, ...steps.map(({ from, to }) => Math.abs(from - to)));
-  return steps.map(({ from, to }) => {
+  const maxRows = Math.max(1, ...transitions.map(({ from, to }) => Math.abs(from - to)));
+  return transitions.map(({ from, to }) => {
     const forward = to > from;
     const x = sideWidth + (forward ? width : 0);
-    const out = (forward ? 1 : -1) * bulge(Math.abs(from - to), most) * 1.33;
+    const out = (forward ? 1 : -1) * arcDepth(Math.abs(from - to), maxRows) * 1.33;
     const middle = (row: number) => row * rowHeight + rowHeight / 2;
     const [begin, end] = [middle(from) + (forward ? 5 : -5), middle(to) + (forward ? -5 : 5)];
     const round = (n: number) => String(Math.round(n));
@@ -38,20 +43,25 @@ export function arcsOf(value: Group, width: number): Arc[] {
   });
 }
 
-const edited = (value: Group, name: string, fits: (one: Group) => boolean, next: (one: Group) => Group): Group => ({
+const updateMatching = (
+  value: Group,
+  name: string,
+  matches: (item: Group) => boolean,
+  next: (item: Group) => Group,
+): Group => ({
   ...value,
-  [name]: groupsOf(value, name).map((one) => (fits(one) ? next(one) : one)),
+  [name]: groupsOf(value, name).map((item) => (matches(item) ? next(item) : item)),
 });
 
 export const withState = (value: Group, key: string, name: string, next: unknown): Group =>
-  edited(
+  updateMatching(
     value,
     'states',
     (state) => textOf(state, 'key') === key,
     (state) => withValue(state, name, next),
   );
 
-/** New records begin in one state. */
+/** Makes the given state the only initial state. */
 export const withInitial = (value: Group, key: string): Group => ({
   ...value,
   states: groupsOf(value, 'states').map((state) => withValue(state, 'initial', textOf(state, 'key') === key)),
@@ -66,34 +76,34 @@ export function withNewState(value: Group, label: string): { value: Group; key: 
   return { key, value: { ...value, states: [...states, { key, label, phase: 'open' }] } };
 }
 
-/** A state goes with the steps that lead to it and from it. */
+/** Removes a state and all transitions to and from it. */
 export const withoutState = (value: Group, key: string): Group => ({
   ...value,
   states: groupsOf(value, 'states').filter((state) => textOf(state, 'key') !== key),
   transitions: groupsOf(value, 'transitions').filter(
-    (step) => textOf(step, 'from') !== key && textOf(step, 'to') !== key,
+    (transition) => textOf(transition, 'from') !== key && textOf(transition, 'to') !== key,
   ),
 });
 
-const isStep = (from: string, to: string) => (step: Group) =>
-  textOf(step, 'from') === from && textOf(step, 'to') === to;
+const isTransition = (from: string, to: string) => (transition: Group) =>
+  textOf(transition, 'from') === from && textOf(transition, 'to') === to;
 
 export const withStep = (value: Group, from: string, to: string, name: string, next: unknown): Group =>
-  edited(value, 'transitions', isStep(from, to), (step) => withValue(step, name, next));
+  updateMatching(value, 'transitions', isTransition(from, to), (transition) => withValue(transition, name, next));
 
 export const withoutStep = (value: Group, from: string, to: string): Group => ({
   ...value,
-  transitions: groupsOf(value, 'transitions').filter((step) => !isStep(from, to)(step)),
+  transitions: groupsOf(value, 'transitions').filter((transition) => !isTransition(from, to)(transition)),
 });
 
-/** A new step stands behind the others from its state, and is called like the state that it leads to until somebody names it. */
+/** Adds a transition after the others from the same state, labelled with the name of its target state. */
 export function withNewStep(value: Group, from: string, to: string): Group {
-  const steps = groupsOf(value, 'transitions');
+  const transitions = groupsOf(value, 'transitions');
   const target = groupsOf(value, 'states').find((state) => textOf(state, 'key') === to) ?? {};
-  const last = steps.findLastIndex((step) => textOf(step, 'from') === from);
-  const at = last < 0 ? steps.length : last + 1;
+  const last = transitions.findLastIndex((transition) => textOf(transition, 'from') === from);
+  const at = last < 0 ? transitions.length : last + 1;
   return {
     ...value,
-    transitions: [...steps.slice(0, at), { from, to, label: textOf(target, 'label') }, ...steps.slice(at)],
+    transitions: [...transitions.slice(0, at), { from, to, label: textOf(target, 'label') }, ...transitions.slice(at)],
   };
 }

@@ -16,17 +16,18 @@ export function useConnection(id: string) {
   return useQuery(connectionQueries.all()).data?.connections.find(({ connection }) => connection.id === id);
 }
 
-const marks = {
+const stateBadges = {
   works: { tone: 'good', icon: IconCheck },
   fails: { tone: 'bad', icon: IconCircleX },
   untried: { tone: 'idle', icon: IconClock },
 } as const;
 
+/** Shows whether each direction of a connection works, with the last error and the number of waiting messages. */
 export function Jobs({ of }: { of: ConnectionView }) {
   const t = useText();
-  const words = t.connections;
+  const messages = t.connections;
   if (of.paused) return <Mark tone="idle" icon={IconPlayerPause} label={t.fields.paused} />;
-  if (of.jobs.length === 0) return <span>{of.connection.kind === 'portal' ? words.served : words.noServer}</span>;
+  if (of.jobs.length === 0) return <span>{of.connection.kind === 'portal' ? messages.served : messages.noServer}</span>;
   return (
     <Stack gap={4}>
       {of.jobs.map(({ direction, tried, trouble, answer, since }) => {
@@ -34,7 +35,7 @@ export function Jobs({ of }: { of: ConnectionView }) {
         return (
           <div key={direction}>
             <Group gap="sm">
-              <Mark {...marks[state]} label={`${words.directions[direction]}: ${words[state]}`} />
+              <Mark {...stateBadges[state]} label={`${messages.directions[direction]}: ${messages[state]}`} />
               {since !== undefined && <Ago at={since} />}
             </Group>
             {trouble !== undefined && <div>{t.errors.said('', trouble)}</div>}
@@ -42,7 +43,7 @@ export function Jobs({ of }: { of: ConnectionView }) {
           </div>
         );
       })}
-      {of.waiting > 0 && <span>{words.waiting(of.waiting)}</span>}
+      {of.waiting > 0 && <span>{messages.waiting(of.waiting)}</span>}
     </Stack>
   );
 }
@@ -52,8 +53,8 @@ export function Standing({ record, edits }: SectionProps) {
   const connection = useConnection(record.id);
   const kind = useKind(record.kind);
   if (connection === undefined) return null;
-  // Any edit has the leader begin anew.
-  const tryNow = () =>
+  // Any edit makes the leader retry the connection.
+  const retryNow = () =>
     void edits.save('edit', [
       { op: 'set', field: 'paused', value: false, seen: fieldNamed(record, 'paused')?.seen ?? [] },
     ]);
@@ -63,7 +64,7 @@ export function Standing({ record, edits }: SectionProps) {
       action={
         connection.jobs.length > 0 &&
         mayCreate(kind) && (
-          <Button size="compact-sm" variant="default" onClick={tryNow}>
+          <Button size="compact-sm" variant="default" onClick={retryNow}>
             {t.connections.now}
           </Button>
         )
@@ -75,22 +76,22 @@ export function Standing({ record, edits }: SectionProps) {
   );
 }
 
-/** What a directory changed among the people, or would. */
+/** Shows what the last directory sync changed in the people records, or would change if it was a dry run. */
 export function Run({ record, edits }: SectionProps) {
   const t = useText();
-  const words = t.connections;
+  const messages = t.connections;
   const run = useConnection(record.id)?.run;
   const applies = fieldNamed(record, 'applies');
   if (run === undefined || applies === undefined) return null;
   return (
-    <Section title={run.applied ? words.applied : words.dry} hint={words.read(run.read)}>
+    <Section title={run.applied ? messages.applied : messages.dry} hint={messages.read(run.read)}>
       <ul className={shared.lines}>
         {(['new', 'changed', 'leavers'] as const).map((what) => {
           const { count, names = [] } = run[what];
           return (
             <li key={what}>
               <b className={shared.name}>
-                {words.run[what]}: {count}
+                {messages.run[what]}: {count}
               </b>
               <span className={shared.wide}>
                 {names.join(', ')}
@@ -102,20 +103,20 @@ export function Run({ record, edits }: SectionProps) {
       </ul>
       {run.conflicts !== undefined && (
         <div role="alert">
-          <b>{words.conflicts(run.conflicts.count)}</b>
+          <b>{messages.conflicts(run.conflicts.count)}</b>
           <ul>
             {(run.conflicts.names ?? []).map((conflict) => (
               <li key={conflict}>{conflict}</li>
             ))}
           </ul>
-          <p className="muted">{words.conflictsHint}</p>
+          <p className="muted">{messages.conflictsHint}</p>
         </div>
       )}
       {applies.value !== true && applies.readOnly !== true && (
         <Button
           onClick={() => void edits.save('edit', [{ op: 'set', field: 'applies', value: true, seen: applies.seen }])}
         >
-          {words.apply}
+          {messages.apply}
         </Button>
       )}
     </Section>

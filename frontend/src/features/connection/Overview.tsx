@@ -23,7 +23,7 @@ export function Ways() {
   );
 }
 
-const served = ['mailbox', 'portal', 'directory', 'webhook'] as const;
+const connectionKinds = ['mailbox', 'portal', 'directory', 'webhook'] as const;
 
 export function Overview() {
   const t = useText();
@@ -32,8 +32,12 @@ export function Overview() {
     <AreaPage title={t.connections.title} ways={<Ways />}>
       <Loaded query={query}>
         {({ connections }) =>
-          served.map((kind) => (
-            <OfKind key={kind} name={kind} all={connections.filter(({ connection }) => connection.kind === kind)} />
+          connectionKinds.map((kind) => (
+            <ConnectionsOfKind
+              key={kind}
+              name={kind}
+              all={connections.filter(({ connection }) => connection.kind === kind)}
+            />
           ))
         }
       </Loaded>
@@ -41,20 +45,20 @@ export function Overview() {
   );
 }
 
-function OfKind({ name, all }: { name: (typeof served)[number]; all: readonly ConnectionView[] }) {
+function ConnectionsOfKind({ name, all }: { name: (typeof connectionKinds)[number]; all: readonly ConnectionView[] }) {
   const t = useText();
   const language = useLanguage();
   const kind = useKind(name);
   return (
     <Section title={kind.many[language]} hint={t.connections.hints[name]}>
       <ul className={shared.lines}>
-        {all.map((one) => (
-          <li key={one.connection.id}>
+        {all.map((view) => (
+          <li key={view.connection.id}>
             <div className={shared.wide}>
-              <RecordLink record={one.connection} />
+              <RecordLink record={view.connection} />
             </div>
             <div className={shared.wide}>
-              <Jobs of={one} />
+              <Jobs of={view} />
             </div>
           </li>
         ))}

@@ -24,16 +24,16 @@ function useSecret({ record }: SectionProps) {
   };
 }
 
-/** One that the other side has made. It is no draft, so it never lies on the disk in the clear. */
+/** Lets the user enter a secret issued by the other system. It is never saved as a draft, so it does not reach the disk unencrypted. */
 export function GivenSecret(props: SectionProps) {
-  const words = useText().connections;
+  const messages = useText().connections;
   const { setting, has, may } = useSecret(props);
   const [typed, setTyped] = useState('');
-  const way = fieldNamed(props.record, 'sign_in')?.value;
+  const signInMethod = fieldNamed(props.record, 'sign_in')?.value;
   const portal = props.record.kind === 'portal';
   if (!may || (portal && (fieldNamed(props.record, 'oidc_issuer')?.value ?? '') === '')) return null;
   return (
-    <Section title={words.secret}>
+    <Section title={messages.secret}>
       <form
         onSubmit={(event) => {
           event.preventDefault();
@@ -50,15 +50,19 @@ export function GivenSecret(props: SectionProps) {
             type="password"
             autoComplete="new-password"
             required
-            label={words.secrets[way === 'google' ? 'key' : portal || way === 'microsoft' ? 'client' : 'password']}
-            description={has ? words.kept : words.sealed}
+            label={
+              messages.secrets[
+                signInMethod === 'google' ? 'key' : portal || signInMethod === 'microsoft' ? 'client' : 'password'
+              ]
+            }
+            description={has ? messages.kept : messages.sealed}
             value={typed}
             onChange={(event) => {
               setTyped(event.currentTarget.value);
             }}
           />
           <Button type="submit" variant={has ? 'default' : 'filled'} disabled={setting.isPending}>
-            {words.store}
+            {messages.store}
           </Button>
         </Group>
       </form>
@@ -66,26 +70,26 @@ export function GivenSecret(props: SectionProps) {
   );
 }
 
-/** One that Holdfast makes, and shows once. */
+/** Generates a secret and shows it once. */
 export function MadeSecret(props: SectionProps) {
-  const words = useText().connections;
+  const messages = useText().connections;
   const { setting, has, may } = useSecret(props);
-  const make = () => {
+  const generate = () => {
     setting.mutate('');
   };
   if (!may) return null;
   return (
-    <Section title={words.secret}>
+    <Section title={messages.secret}>
       <p>
-        {props.record.kind === 'webhook' ? words.signs : words.bearer} {setting.isSuccess && words.once}
+        {props.record.kind === 'webhook' ? messages.signs : messages.bearer} {setting.isSuccess && messages.once}
       </p>
       {setting.isSuccess ? (
-        <Secret label={words.secret} value={setting.data.secret ?? ''} />
+        <Secret label={messages.secret} value={setting.data.secret ?? ''} />
       ) : has ? (
-        <ConfirmButton label={words.makeAnew} sentence={words.voids} onConfirm={make} />
+        <ConfirmButton label={messages.makeAnew} sentence={messages.voids} onConfirm={generate} />
       ) : (
-        <Button disabled={setting.isPending} onClick={make}>
-          {words.make}
+        <Button disabled={setting.isPending} onClick={generate}>
+          {messages.make}
         </Button>
       )}
     </Section>

@@ -116,10 +116,10 @@ const mails: ShownKind = {
 };
 
 const label = { en: 'Connections', de: 'Verbindungen' };
-const served = [mailboxes, portals, directories, webhooks];
+const connectionKinds = [mailboxes, portals, directories, webhooks];
 
-/** These are shown with their connection. */
-const kept = ['connection_secret', 'connection_progress', 'delivery'].map((kind) => ({
+/** These kinds have no pages of their own. They are shown as part of their connection. */
+const internalKinds = ['connection_secret', 'connection_progress', 'delivery'].map((kind) => ({
   kind,
   icon: IconPlugConnected,
   one: label,
@@ -129,11 +129,13 @@ const kept = ['connection_secret', 'connection_progress', 'delivery'].map((kind)
 }));
 
 export const connection: Feature = {
-  kinds: [...served, tokens, mails, ...kept],
+  kinds: [...connectionKinds, tokens, mails, ...internalKinds],
   places: [{ ...list, label, icon: IconPlugConnected, lower: true }],
   innerPlaces: [tokens, mails].map((kind) => ({ ...kind.list, label: kind.many, icon: kind.icon })),
   screens: [
     { path: list.to, show: Overview },
-    ...[...served, tokens, mails].flatMap((kind) => recordScreens(kind)).filter(({ path }) => path !== list.to),
+    ...[...connectionKinds, tokens, mails]
+      .flatMap((kind) => recordScreens(kind))
+      .filter(({ path }) => path !== list.to),
   ],
 };

@@ -14,14 +14,14 @@ import { RecordLink } from '@/records/links';
 import { Mark } from '@/ui/badges';
 import { Empty, Loaded } from '@/ui/states';
 
-const indentMax = 6;
+const maxIndent = 6;
 
-/** Who calls whom, and at which number. */
+/** Shows the call tree: each emergency role with its holder, deputy, phone numbers and the role that calls it. */
 export function ContactsScreen() {
   const t = useText();
   const query = useQuery(continuityQueries.contacts());
   const { role, holder, deputy, calledBy, ways } = t.continuity;
-  const person = (reach: Reach | undefined, hotline = '') => (
+  const contactCell = (reach: Reach | undefined, hotline = '') => (
     <>
       <Reached reach={reach} />
       <span className="num">{hotline}</span>{' '}
@@ -45,17 +45,17 @@ export function ContactsScreen() {
               <FigureTable
                 label={ways.contacts}
                 columns={[role, holder, deputy, calledBy].map((label) => ({ label }))}
-                rows={contacts.map((one) => ({
-                  key: one.role.id,
+                rows={contacts.map((contact) => ({
+                  key: contact.role.id,
                   cells: [
                     <RecordLink
                       key="role"
-                      record={one.role}
-                      style={{ marginLeft: Math.min(one.depth, indentMax) * 16 }}
+                      record={contact.role}
+                      style={{ marginLeft: Math.min(contact.depth, maxIndent) * 16 }}
                     />,
-                    person(one.holder, one.hotline),
-                    person(one.deputy),
-                    one.calledBy?.title,
+                    contactCell(contact.holder, contact.hotline),
+                    contactCell(contact.deputy),
+                    contact.calledBy?.title,
                   ],
                 }))}
               />

@@ -13,43 +13,44 @@ import { ContinuityPage } from '@/entities/continuity/ContinuityNav';
 import { savePaper } from '@/records/pdf/savePdf';
 import { Loaded } from '@/ui/states';
 
-/** What goes into the emergency pack of this device, and the ways to get it out. */
+/** Configures the contents of this device's emergency pack and exports it. */
 export function PackScreen() {
   const t = useText();
   const query = useQuery(continuityQueries.pack());
   return (
     <ContinuityPage title={t.continuity.ways.pack}>
-      <Loaded query={query}>{(kept) => <OrderForm kept={kept} />}</Loaded>
+      <Loaded query={query}>{(saved) => <PackSettingsForm kept={saved} />}</Loaded>
     </ContinuityPage>
   );
 }
 
-function OrderForm({ kept: { written, trouble, ...kept } }: { kept: PackOrder }) {
+function PackSettingsForm({ kept: { written, trouble, ...saved } }: { kept: PackOrder }) {
   const t = useText();
-  const words = t.emergencyPack;
+  const messages = t.emergencyPack;
   const language = useLanguage();
   const client = useQueryClient();
   const sites = useMeta()?.sites ?? [];
   const contacts = useQuery(continuityQueries.contacts()).data?.contacts ?? [];
   const [changed, setChanged] = useState<PackOrder>({});
-  const order = { ...kept, ...changed };
+  const settings = { ...saved, ...changed };
   const change = (more: PackOrder) => {
     setChanged({ ...changed, ...more });
   };
-  const placing = useMutation({
-    mutationFn: () => continuityApi.savePackSettings({ ...order, language, zone: siteZone() }),
+  const save = useMutation({
+    mutationFn: () => continuityApi.savePackSettings({ ...settings, language, zone: siteZone() }),
     onSuccess: async () => {
       await client.invalidateQueries({ queryKey: keys.searches });
       setChanged({});
-      toast({ tone: 'good', sentence: words.kept });
+      toast({ tone: 'good', sentence: messages.kept });
     },
     onError: toastError,
   });
-  const lockUnsaved = (order.encrypted ?? false) !== (kept.encrypted ?? false) || (order.passphrase ?? '') !== '';
+  const hasUnsavedEncryption =
+    (settings.encrypted ?? false) !== (saved.encrypted ?? false) || (settings.passphrase ?? '') !== '';
   const name = t.continuity.ways.pack;
   return (
     <Stack maw={680}>
-      <span className="muted">{words.about}</span>
+      <span className="muted">{messages.about}</span>
       <Group grow>
         <Select
           label={t.fields.site}
@@ -57,10 +58,10 @@ function OrderForm({ kept: { written, trouble, ...kept } }: { kept: PackOrder })
           searchable
           selectFirstOptionOnChange
           data={[
-            { value: '', label: words.allSites },
+            { value: '', label: messages.allSites },
             ...sites.map(({ code, name }) => ({ value: code, label: name })),
           ]}
-          value={order.site ?? ''}
+          value={settings.site ?? ''}
           onChange={(site) => {
             change({ site: site ?? '' });
           }}
@@ -71,51 +72,53 @@ function OrderForm({ kept: { written, trouble, ...kept } }: { kept: PackOrder })
           searchable
           selectFirstOptionOnChange
           data={[
-            { value: '', label: words.allRoles },
+            { value: '', label: messages.allRoles },
             ...contacts.map(({ role }) => ({ value: role.id, label: role.title })),
           ]}
-          value={order.role ?? ''}
+          value={settings.role ?? ''}
           onChange={(role) => {
             change({ role: role ?? '' });
           }}
         />
       </Group>
       <Group gap="xs" mb="md">
-        <Button onClick={() => void savePaper(t, name, continuityFiles.packPdf(language, order))}>{words.paper}</Button>
+        <Button onClick={() => void savePaper(t, name, continuityFiles.packPdf(language, settings))}>
+          {messages.paper}
+        </Button>
         <Button
           variant="default"
-          disabled={lockUnsaved}
-          onClick={() => void savePaper(t, name, continuityFiles.packPage(language, order), 'html')}
+          disabled={hasUnsavedEncryption}
+          onClick={() => void savePaper(t, name, continuityFiles.packPage(language, settings), 'html')}
         >
-          {words.page}
+          {messages.page}
         </Button>
-        {lockUnsaved && <span className="muted">{words.saveFirst}</span>}
+        {hasUnsavedEncryption && <span className="muted">{messages.saveFirst}</span>}
       </Group>
       <Checkbox
-        label={words.encrypt}
-        description={words.encryptHint}
-        checked={order.encrypted === true}
+        label={messages.encrypt}
+        description={messages.encryptHint}
+        checked={settings.encrypted === true}
         onChange={(event) => {
           change({ encrypted: event.currentTarget.checked });
         }}
       />
-      {order.encrypted === true && (
+      {settings.encrypted === true && (
         <TextInput
-          label={words.passphrase}
-          description={kept.encrypted === true ? words.passphraseKept : words.passphraseHint}
+          label={messages.passphrase}
+          description={saved.encrypted === true ? messages.passphraseKept : messages.passphraseHint}
           autoComplete="off"
           spellCheck={false}
-          value={order.passphrase ?? ''}
+          value={settings.passphrase ?? ''}
           onChange={(event) => {
             change({ passphrase: event.currentTarget.value });
           }}
         />
       )}
       <TextInput
-        label={words.folder}
-        description={words.folderHint}
+        label={messages.folder}
+        description={messages.folderHint}
         error={trouble !== undefined && t.errors.said('', trouble)}
-        value={order.folder ?? ''}
+        value={settings.folder ?? ''}
         onChange={(event) => {
           change({ folder: event.currentTarget.value });
         }}
@@ -123,14 +126,16 @@ function OrderForm({ kept: { written, trouble, ...kept } }: { kept: PackOrder })
       <Button
         variant="default"
         mr="auto"
-        disabled={placing.isPending}
+        disabled={save.isPending}
         onClick={() => {
-          placing.mutate();
+          save.mutate();
         }}
       >
-        {words.keep}
+        {messages.keep}
       </Button>
-      {written !== undefined && <span className="muted">{words.written(exactTime(new Date(written), language))}</span>}
+      {written !== undefined && (
+        <span className="muted">{messages.written(exactTime(new Date(written), language))}</span>
+      )}
     </Stack>
   );
 }

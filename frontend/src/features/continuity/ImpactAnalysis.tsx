@@ -12,7 +12,7 @@ import { Section } from '@/ui/page';
 import { MorePart, usePart } from '@/ui/ShowMore';
 import { HarmGrid } from './ImpactGrid';
 
-/** What an outage does over time, what its subject needs, and where the promises do not fit. */
+/** Shows a business impact analysis: the impact of an outage over time, the dependencies, and contradicting RTOs and RPOs. */
 export function Analysis({ record, edits }: SectionProps) {
   const t = useText();
   const { needs = [], contradictions = [] } = useQuery(continuityQueries.analysis(record.id)).data ?? {};

@@ -10,11 +10,11 @@ import { fieldNamed } from '@/records/page/RecordPage';
 import { type Grade, gradeAt, grades, type Onsets, regraded } from './impactGrades';
 import classes from './impactGrid.module.css';
 
-const harms = ['money', 'safety', 'law', 'reputation'] as const;
+const impactTypes = ['money', 'safety', 'law', 'reputation'] as const;
 const onsetNames = ['serious', 'unbearable'] as const;
-export const harmFields = harms.flatMap((harm) => onsetNames.map((onset) => `${harm}_${onset}`));
+export const harmFields = impactTypes.flatMap((impactType) => onsetNames.map((onset) => `${impactType}_${onset}`));
 
-/** How grave each harm is after how long. */
+/** Edits how severe each type of impact is after each duration of an outage. */
 export function HarmGrid({ record, edits }: SectionProps) {
   const t = useText();
   const language = useLanguage();
@@ -24,40 +24,40 @@ export function HarmGrid({ record, edits }: SectionProps) {
   }));
   const hourly = fieldNamed(record, 'hourly_loss');
   const onset = (name: string) => Number(fieldNamed(record, name)?.value ?? 0) || Infinity;
-  const onsetsOf = (harm: string): Onsets => ({
-    serious: onset(`${harm}_serious`),
-    unbearable: onset(`${harm}_unbearable`),
+  const onsetsOf = (impactType: string): Onsets => ({
+    serious: onset(`${impactType}_serious`),
+    unbearable: onset(`${impactType}_unbearable`),
   });
-  const grade = (harm: string, minutes: number, as: Grade) => {
+  const setGrade = (impactType: string, minutes: number, as: Grade) => {
     const next = regraded(
-      onsetsOf(harm),
-      horizons.map((one) => one.minutes),
+      onsetsOf(impactType),
+      horizons.map((horizon) => horizon.minutes),
       minutes,
       as,
     );
-    const changes = onsetNames.flatMap((name) => {
-      const field = fieldNamed(record, `${harm}_${name}`);
+    const mutations = onsetNames.flatMap((name) => {
+      const field = fieldNamed(record, `${impactType}_${name}`);
       return field === undefined ? [] : mutationsFor(field, field, next[name] === Infinity ? null : String(next[name]));
     });
-    void edits.save('edit', changes);
+    void edits.save('edit', mutations);
   };
-  const cell = (harm: (typeof harms)[number], minutes: number, label: string) => {
-    const now = gradeAt(onsetsOf(harm), minutes);
+  const cell = (impactType: (typeof impactTypes)[number], minutes: number, label: string) => {
+    const currentGrade = gradeAt(onsetsOf(impactType), minutes);
     return (
       <select
-        key={harm}
+        key={impactType}
         className={classes.grade}
-        data-grade={now}
-        aria-label={`${t.continuity.harms[harm]}, ${label}`}
+        data-grade={currentGrade}
+        aria-label={`${t.continuity.harms[impactType]}, ${label}`}
         disabled={hourly?.readOnly === true}
-        value={now}
+        value={currentGrade}
         onChange={(event) => {
-          grade(harm, minutes, grades[event.currentTarget.selectedIndex] ?? now);
+          setGrade(impactType, minutes, grades[event.currentTarget.selectedIndex] ?? currentGrade);
         }}
       >
-        {grades.map((one) => (
-          <option key={one} value={one}>
-            {t.continuity.grades[one]}
+        {grades.map((option) => (
+          <option key={option} value={option}>
+            {t.continuity.grades[option]}
           </option>
         ))}
       </select>
@@ -71,12 +71,12 @@ export function HarmGrid({ record, edits }: SectionProps) {
         label={t.continuity.harm}
         columns={[
           { label: t.continuity.after },
-          ...harms.map((harm) => ({ label: t.continuity.harms[harm] })),
+          ...impactTypes.map((impactType) => ({ label: t.continuity.harms[impactType] })),
           { label: t.continuity.loss, figure: true },
         ]}
         rows={horizons.map(({ minutes, label }) => ({
           key: label,
-          cells: [label, ...harms.map((harm) => cell(harm, minutes, label)), loss(minutes)],
+          cells: [label, ...impactTypes.map((impactType) => cell(impactType, minutes, label)), loss(minutes)],
         }))}
       />
       {record.fields

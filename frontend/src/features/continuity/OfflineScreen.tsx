@@ -18,27 +18,27 @@ import { Section } from '@/ui/page';
 import { savePaper } from '@/records/pdf/savePdf';
 import { Loaded } from '@/ui/states';
 
-/** How a site goes on that reaches no node. */
+/** Helps a site keep working while it cannot reach any node: the sync status, the local plans and paper ticket numbers. */
 export function CutOffScreen() {
   const t = useText();
   const query = useQuery(queries.sync());
   return (
     <ContinuityPage title={t.continuity.ways.cutOff}>
-      <Loaded query={query}>{(status) => <Standing status={status} />}</Loaded>
+      <Loaded query={query}>{(status) => <ConnectivityStatus status={status} />}</Loaded>
       <Section title={t.cutOff.plans}>
         <PlanList here />
       </Section>
-      <PaperNumbers />
+      <PaperTicketNumbers />
     </ContinuityPage>
   );
 }
 
-function Standing({ status }: { status: SyncStatus }) {
+function ConnectivityStatus({ status }: { status: SyncStatus }) {
   const t = useText();
   const language = useLanguage();
   const now = useNow();
   const time = (at: string) => clockTime(new Date(at), now, language);
-  const peers = (connected: boolean) =>
+  const describePeers = (connected: boolean) =>
     (status.peers ?? [])
       .filter((peer) => peer.connected === connected)
       .map(({ name, person, lastExchange }) =>
@@ -47,12 +47,12 @@ function Standing({ status }: { status: SyncStatus }) {
           .join(', '),
       )
       .join(' · ') || t.plans.nobody;
-  const apart = status.state === 'cut_off' || status.state === 'paused';
+  const isOffline = status.state === 'cut_off' || status.state === 'paused';
   const since =
     typeof status.since === 'string' ? t.frame.outage.since(time(status.since)) : t.frame.outage.sinceUnknown;
   const facts = [
-    [t.cutOff.from, peers(false)],
-    [t.cutOff.here, peers(true)],
+    [t.cutOff.from, describePeers(false)],
+    [t.cutOff.here, describePeers(true)],
     [
       t.cutOff.waits,
       <Link key="waiting" to="/sync">
@@ -61,9 +61,9 @@ function Standing({ status }: { status: SyncStatus }) {
     ],
     [t.cutOff.undecided, t.cutOff.undecidedAre],
   ] as const;
-  const usual = status.state === 'waiting' ? t.errors.said(status.state, status.sentence) : t.cutOff.inTouch;
+  const onlineHint = status.state === 'waiting' ? t.errors.said(status.state, status.sentence) : t.cutOff.inTouch;
   return (
-    <Section title={t.cutOff.standing} hint={apart ? since : usual}>
+    <Section title={t.cutOff.standing} hint={isOffline ? since : onlineHint}>
       <ul className={shared.lines}>
         {facts.map(([name, value]) => (
           <li key={name}>
@@ -84,7 +84,7 @@ function Standing({ status }: { status: SyncStatus }) {
   );
 }
 
-function PaperNumbers() {
+function PaperTicketNumbers() {
   const t = useText();
   const language = useLanguage();
   const keeper = useQuery(continuityQueries.numberKeeper()).data;
@@ -92,8 +92,8 @@ function PaperNumbers() {
   const close = () => {
     setEntering(false);
   };
-  const asked = (useKind('incident').detail?.asked ?? []).filter((name) => name !== 'caller');
-  const required = [...new Set(['paper_number', 'title', 'caller_name', ...asked])];
+  const configuredFields = (useKind('incident').detail?.asked ?? []).filter((name) => name !== 'caller');
+  const required = [...new Set(['paper_number', 'title', 'caller_name', ...configuredFields])];
   return (
     <Section title={t.cutOff.numbers} hint={t.cutOff.numbersHint}>
       {keeper !== undefined && (

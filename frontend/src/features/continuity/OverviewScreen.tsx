@@ -20,7 +20,7 @@ import { MorePart, usePart } from '@/ui/ShowMore';
 import { Contradictions } from './ImpactAnalysis';
 import { FromRunbook } from './RunbookImport';
 
-/** What runs, what can be started, and where the organisation is not prepared. */
+/** The continuity overview: active events, the plans, major incident candidates and gaps in preparedness. */
 export function OverviewScreen() {
   const t = useText();
   const { contradictions = [], unproven = [], staleContacts = 0 } = useQuery(continuityQueries.readiness()).data ?? {};
@@ -34,21 +34,21 @@ export function OverviewScreen() {
   );
   return (
     <ContinuityPage title={t.continuity.title} actions={actions}>
-      <Running />
+      <ActiveEvents />
       <Section
         title={t.continuity.ways.plans}
         action={staleContacts > 0 && <Link to="/continuity/contacts">{t.continuity.stale(staleContacts)}</Link>}
       >
         <PlanList />
       </Section>
-      <Candidates />
+      <MajorIncidentCandidates />
       <Contradictions found={contradictions} />
-      <Unproven services={unproven} />
+      <UntestedServices services={unproven} />
     </ContinuityPage>
   );
 }
 
-function Running() {
+function ActiveEvents() {
   const t = useText();
   const language = useLanguage();
   const now = useNow();
@@ -75,7 +75,7 @@ function Running() {
   );
 }
 
-function Candidates() {
+function MajorIncidentCandidates() {
   const t = useText();
   const part = usePart(useQuery(continuityQueries.candidates()).data?.candidates ?? [], 5);
   if (part.all === 0) return null;
@@ -86,7 +86,7 @@ function Candidates() {
           <li key={incident.id}>
             <span className="num muted">{numberOf(incident)}</span>
             <RecordLink record={incident} className={shared.wide ?? ''} />
-            <span className="muted">{reasons.map((one) => t.majors.reasons[one]).join(', ')}</span>
+            <span className="muted">{reasons.map((reason) => t.majors.reasons[reason]).join(', ')}</span>
             <ProposeButton incident={incident.id} />
           </li>
         ))}
@@ -96,7 +96,7 @@ function Candidates() {
   );
 }
 
-function Unproven({ services }: { services: readonly UnprovenData[] }) {
+function UntestedServices({ services }: { services: readonly UnprovenData[] }) {
   const t = useText();
   const part = usePart(services, 20);
   if (part.all === 0) return null;

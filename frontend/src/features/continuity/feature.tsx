@@ -9,7 +9,7 @@ import { harmFields } from './ImpactGrid';
 import { OverviewScreen } from './OverviewScreen';
 import { PackScreen } from './EmergencyPackScreen';
 
-const judged = ['service', 'bia_asset', 'rto_minutes', 'rpo_minutes', 'bia_needs', 'hourly_loss'];
+const analysisFields = ['service', 'bia_asset', 'rto_minutes', 'rpo_minutes', 'bia_needs', 'hourly_loss'];
 
 const analyses: ShownKind = {
   kind: 'bia',
@@ -23,8 +23,8 @@ const analyses: ShownKind = {
   },
   ...below('/continuity/analyses'),
   columns: ['number', 'title', 'service', 'rto_minutes', 'rpo_minutes', 'owner'],
-  asks: ['title', ...judged, 'least_service'],
-  shows: judged,
+  asks: ['title', ...analysisFields, 'least_service'],
+  shows: analysisFields,
   apart: harmFields,
   head: Ways,
   foremost: [Analysis],

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { gradeAt, grades, regraded } from './impactGrades';
 
-it('gives a horizon the grade that was chosen, and never lets harm shrink with time', () => {
+it('sets the chosen grade for a horizon and never lets the impact decrease over time', () => {
   const horizons = [15, 60, 240];
   for (const minutes of horizons)
     for (const grade of grades) {

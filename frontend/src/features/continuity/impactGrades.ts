@@ -1,7 +1,7 @@
 export const grades = ['slight', 'serious', 'unbearable'] as const;
 export type Grade = (typeof grades)[number];
 
-/** From how many minutes on a harm has each grade; Infinity for never. */
+/** The outage duration in minutes at which an impact reaches each grade, or Infinity if it never does. */
 export interface Onsets {
   serious: number;
   unbearable: number;
@@ -12,12 +12,12 @@ export function gradeAt({ serious, unbearable }: Onsets, minutes: number): Grade
   return minutes >= serious ? 'serious' : 'slight';
 }
 
-/** The onsets with one horizon graded anew. Harm only grows with time, so the others follow as far as they have to. */
+/** Returns the onsets after setting the grade at one horizon. Impact never decreases over time, so other horizons change as needed. */
 export function regraded(onsets: Onsets, horizons: readonly number[], minutes: number, grade: Grade): Onsets {
-  const next = horizons.find((one) => one > minutes) ?? Infinity;
-  const moved = (onset: number, reached: boolean) => (reached ? Math.min(onset, minutes) : Math.max(onset, next));
+  const next = horizons.find((horizon) => horizon > minutes) ?? Infinity;
+  const adjust = (onset: number, reached: boolean) => (reached ? Math.min(onset, minutes) : Math.max(onset, next));
   return {
-    serious: moved(onsets.serious, grade !== 'slight'),
-    unbearable: moved(onsets.unbearable, grade === 'unbearable'),
+    serious: adjust(onsets.serious, grade !== 'slight'),
+    unbearable: adjust(onsets.unbearable, grade === 'unbearable'),
   };
 }

@@ -10,22 +10,22 @@ import { Mark } from '@/ui/badges';
 import { Section } from '@/ui/page';
 import classes from './contract.module.css';
 
-/** How what is owned of a program stands against what is used, and who uses it. */
+/** Compares the licences owned for a product with its installations, and lists who uses it. */
 export function Position({ record }: SectionProps) {
   const t = useText();
   const language = useLanguage();
   const { data } = useQuery(queries.licencePosition(record.id));
   if (data === undefined) return null;
-  const count = (n: number) => n.toLocaleString(language);
+  const formatCount = (n: number) => n.toLocaleString(language);
   return (
     <Section title={t.contracts.position} hint={data.program}>
       <Figures
         figures={[
-          { label: t.contracts.owned, value: count(data.owned) },
-          { label: t.contracts.used, value: count(data.used) },
+          { label: t.contracts.owned, value: formatCount(data.owned) },
+          { label: t.contracts.used, value: formatCount(data.used) },
           data.short > 0
-            ? { label: t.contracts.short, value: count(data.short), bad: true }
-            : { label: t.contracts.spare, value: count(data.spare) },
+            ? { label: t.contracts.short, value: formatCount(data.short), bad: true }
+            : { label: t.contracts.spare, value: formatCount(data.spare) },
         ]}
       />
       {data.uses.length === 0 ? (

@@ -19,18 +19,18 @@ import { Empty, Loaded } from '@/ui/states';
 import classes from './contract.module.css';
 import { Ways } from './ContractNav';
 
-const spans = ['30', '90', '180', '365'];
-const usual = '90';
+const dayRanges = ['30', '90', '180', '365'];
+const defaultDays = '90';
 
-/** All that ends soon and costs something, in one list for whoever decides. */
+/** Lists the contracts, licences and warranties that expire soon, with their notice deadlines and costs. */
 export function EndingsScreen({ search, setSearch }: ScreenProps) {
   const t = useText();
-  const asked = search['days'];
-  const days = spans.find((span) => span === asked) ?? usual;
+  const requestedDays = search['days'];
+  const days = dayRanges.find((span) => span === requestedDays) ?? defaultDays;
   const query = useQuery(queries.expirations(Number(days)));
   const c = t.contracts;
   const headings = [c.what, c.number, c.name, c.lastDay, c.noticeUntil, c.owner, c.cost];
-  const words = [`Contract=${c.sort.contract}`, `Licence=${c.sort.licence}`];
+  const exportTranslations = [`Contract=${c.sort.contract}`, `Licence=${c.sort.licence}`];
   return (
     <Page
       title={c.endsSoon}
@@ -44,15 +44,21 @@ export function EndingsScreen({ search, setSearch }: ScreenProps) {
             w={130}
             allowDeselect={false}
             value={days}
-            data={spans.map((span) => ({ value: span, label: c.dayCount(Number(span)) }))}
+            data={dayRanges.map((span) => ({ value: span, label: c.dayCount(Number(span)) }))}
             onChange={(next) => {
-              setSearch({ days: next ?? usual });
+              setSearch({ days: next ?? defaultDays });
             }}
           />
           <SaveFigures
             title={c.endsSoon}
             address={(format) =>
-              api.expirationsExportUrl({ days: Number(days), format, zone: siteZone(), headings, words })
+              api.expirationsExportUrl({
+                days: Number(days),
+                format,
+                zone: siteZone(),
+                headings,
+                words: exportTranslations,
+              })
             }
           />
         </div>
@@ -63,7 +69,7 @@ export function EndingsScreen({ search, setSearch }: ScreenProps) {
           list.endings.length === 0 ? (
             <Empty icon={IconCalendarOff} title={c.noEndings} hint={c.noEndingsHint} />
           ) : (
-            <List list={list} />
+            <RenewalsTable list={list} />
           )
         }
       </Loaded>
@@ -71,20 +77,20 @@ export function EndingsScreen({ search, setSearch }: ScreenProps) {
   );
 }
 
-function List({ list }: { list: EndingList }) {
+function RenewalsTable({ list }: { list: EndingList }) {
   const t = useText();
   const language = useLanguage();
   const c = t.contracts;
-  const row = (one: Ending): FigureRow => ({
-    key: `${one.what} ${one.record.id}`,
+  const row = (expiry: Ending): FigureRow => ({
+    key: `${expiry.what} ${expiry.record.id}`,
     cells: [
-      one.class === undefined || one.what === 'warranty' ? c.sort[one.what] : t.common.word(one.class),
-      <RecordLink key="name" record={one.record} />,
-      namedDay(one.on, language),
-      one.noticeUntil === undefined ? '' : namedDay(one.noticeUntil, language),
-      c.daysLeft(one.daysLeft),
-      one.owner === null ? '' : <PersonName key="owner" name={one.owner.title ?? ''} />,
-      amountText(one.cost, language, list.currency),
+      expiry.class === undefined || expiry.what === 'warranty' ? c.sort[expiry.what] : t.common.word(expiry.class),
+      <RecordLink key="name" record={expiry.record} />,
+      namedDay(expiry.on, language),
+      expiry.noticeUntil === undefined ? '' : namedDay(expiry.noticeUntil, language),
+      c.daysLeft(expiry.daysLeft),
+      expiry.owner === null ? '' : <PersonName key="owner" name={expiry.owner.title ?? ''} />,
+      amountText(expiry.cost, language, list.currency),
     ],
   });
   return (

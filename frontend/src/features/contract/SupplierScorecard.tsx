@@ -12,9 +12,9 @@ import { StatusMark } from '@/ui/badges';
 import { Section } from '@/ui/page';
 import classes from './contract.module.css';
 
-const minute = 60;
+const secondsPerMinute = 60;
 
-/** How a supplier has kept to what was agreed, whom to ask there, and what was signed. */
+/** Shows a supplier's contacts, its performance against the agreed targets, and its contracts. */
 export function Score({ record }: SectionProps) {
   const t = useText();
   const language = useLanguage();
@@ -25,29 +25,29 @@ export function Score({ record }: SectionProps) {
       {data.contacts.length > 0 && (
         <Section title={t.contracts.contacts}>
           <ul className={classes.lines} aria-label={t.contracts.contacts}>
-            {data.contacts.map((one) => (
-              <li key={one.person ?? one.name}>
-                <span className="num">{one.phone}</span>
-                <RecordLink record={{ kind: 'person', id: one.person ?? '', title: one.name }} />
-                <span className="muted">{one.email}</span>
+            {data.contacts.map((contact) => (
+              <li key={contact.person ?? contact.name}>
+                <span className="num">{contact.phone}</span>
+                <RecordLink record={{ kind: 'person', id: contact.person ?? '', title: contact.name }} />
+                <span className="muted">{contact.email}</span>
               </li>
             ))}
           </ul>
         </Section>
       )}
       <Section title={t.contracts.score}>
-        <Figures figures={figuresOf(t, language, data)} />
+        <Figures figures={scorecardMetrics(t, language, data)} />
         <h3 className={classes.sub}>{t.contracts.targets}</h3>
         {data.targets.length === 0 ? (
           <p className="faint">{t.contracts.noTargets}</p>
         ) : (
           <ul className={classes.lines} aria-label={t.contracts.targets}>
-            {data.targets.map((one) => (
-              <li key={`${one.level} ${one.within} ${one.calendar}`}>
-                <span>{t.common.word(one.level)}</span>
-                <span className="muted">{one.priorities.map((word) => t.common.word(word)).join(', ')}</span>
-                <span className="muted">{t.common.word(one.calendar)}</span>
-                <span>{t.common.word(one.within)}</span>
+            {data.targets.map((target) => (
+              <li key={`${target.level} ${target.within} ${target.calendar}`}>
+                <span>{t.common.word(target.level)}</span>
+                <span className="muted">{target.priorities.map((word) => t.common.word(word)).join(', ')}</span>
+                <span className="muted">{t.common.word(target.calendar)}</span>
+                <span>{t.common.word(target.within)}</span>
               </li>
             ))}
           </ul>
@@ -63,11 +63,15 @@ export function Score({ record }: SectionProps) {
           <p className="faint">{t.contracts.noContracts}</p>
         ) : (
           <ul className={classes.lines} aria-label={t.contracts.contractsWith}>
-            {data.contracts.map((one) => (
-              <li key={one.id}>
-                <span className="num muted">{numberOf(one)}</span>
-                <RecordLink record={one} className="ellipsis" />
-                <StatusMark status={one.status ?? ''} label={one.statusLabel ?? ''} phase={one.statusPhase ?? ''} />
+            {data.contracts.map((contract) => (
+              <li key={contract.id}>
+                <span className="num muted">{numberOf(contract)}</span>
+                <RecordLink record={contract} className="ellipsis" />
+                <StatusMark
+                  status={contract.status ?? ''}
+                  label={contract.statusLabel ?? ''}
+                  phase={contract.statusPhase ?? ''}
+                />
               </li>
             ))}
           </ul>
@@ -77,30 +81,30 @@ export function Score({ record }: SectionProps) {
   );
 }
 
-function figuresOf(t: Catalogue, language: Language, score: ScoreView): Figure[] {
-  const count = (n: number) => n.toLocaleString(language);
-  const figures: Figure[] = [{ label: t.contracts.tickets, value: count(score.tickets) }];
-  const judged = score.kept + score.broken;
-  if (judged > 0)
-    figures.push({
+function scorecardMetrics(t: Catalogue, language: Language, score: ScoreView): Figure[] {
+  const formatCount = (n: number) => n.toLocaleString(language);
+  const metrics: Figure[] = [{ label: t.contracts.tickets, value: formatCount(score.tickets) }];
+  const measuredTargets = score.kept + score.broken;
+  if (measuredTargets > 0)
+    metrics.push({
       label: t.contracts.kept,
-      value: t.contracts.keptOf(score.kept, judged),
-      hint: score.minutes === null ? '' : `${t.contracts.minutes}: ${spanText(score.minutes * minute)}`,
+      value: t.contracts.keptOf(score.kept, measuredTargets),
+      hint: score.minutes === null ? '' : `${t.contracts.minutes}: ${spanText(score.minutes * secondsPerMinute)}`,
       bad: score.broken > 0,
     });
-  figures.push({
+  metrics.push({
     label: t.contracts.deliveries,
-    value: count(score.deliveries),
+    value: formatCount(score.deliveries),
     hint: score.days === null ? '' : `${t.contracts.days}: ${t.contracts.dayCount(score.days)}`,
   });
-  const expected = score.onTime + score.late;
-  if (expected > 0)
-    figures.push({
+  const measuredDeliveries = score.onTime + score.late;
+  if (measuredDeliveries > 0)
+    metrics.push({
       label: t.contracts.onTime,
-      value: t.contracts.keptOf(score.onTime, expected),
+      value: t.contracts.keptOf(score.onTime, measuredDeliveries),
       bad: score.late > 0,
     });
-  if (score.awaited > 0) figures.push({ label: t.contracts.awaited, value: count(score.awaited) });
-  figures.push({ label: t.contracts.assets, value: count(score.assets) });
-  return figures;
+  if (score.awaited > 0) metrics.push({ label: t.contracts.awaited, value: formatCount(score.awaited) });
+  metrics.push({ label: t.contracts.assets, value: formatCount(score.assets) });
+  return metrics;
 }

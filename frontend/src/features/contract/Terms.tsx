@@ -24,23 +24,23 @@ import { StatusMark } from '@/ui/badges';
 import { Section } from '@/ui/page';
 import classes from './contract.module.css';
 
-/** So close to the last day for notice, it is marked. */
+/** The notice deadline is highlighted when it is at most this many days away. */
 const urgentDays = 30;
-const over = ['expired', 'terminated'];
+const endedStatuses = ['expired', 'terminated'];
 
-/** Until when a contract runs, by when somebody has to decide, and what came before and after it. */
+/** Shows a contract's end date, its notice deadline and its chain of renewals, and offers to renew it or give notice. */
 export function Terms({ record, edits }: SectionProps) {
   const t = useText();
   const language = useLanguage();
   const client = useQueryClient();
   const navigate = useNavigate();
   const pathOf = usePathOf();
-  const may = useMay('contract.create');
+  const canCreate = useMay('contract.create');
   const [busy, setBusy] = useState(false);
   const { data: terms } = useQuery(queries.contractTerms(record.id));
   if (terms === undefined) return null;
   const status = rawText(record.fields.find((field) => field.name === 'status')?.value);
-  const ended = over.includes(status);
+  const ended = endedStatuses.includes(status);
   const renew = async () => {
     setBusy(true);
     try {
@@ -61,9 +61,9 @@ export function Terms({ record, edits }: SectionProps) {
       {terms.end === '' ? (
         <p className="muted">{t.contracts.noEnd}</p>
       ) : (
-        <Figures figures={figuresOf(t, language, terms, ended)} />
+        <Figures figures={termMetrics(t, language, terms, ended)} />
       )}
-      {may && (
+      {canCreate && (
         <div className={classes.actions}>
           {terms.mayRenew && status !== 'draft' && (
             <Button
@@ -85,11 +85,19 @@ export function Terms({ record, edits }: SectionProps) {
       )}
       {terms.chain.length > 1 && (
         <ul className={classes.lines} aria-label={t.contracts.chain}>
-          {terms.chain.map((one) => (
-            <li key={one.id} className={one.id === record.id ? classes.here : undefined}>
-              <span className="num muted">{numberOf(one)}</span>
-              {one.id === record.id ? <span>{one.title}</span> : <RecordLink record={one} className="ellipsis" />}
-              <StatusMark status={one.status ?? ''} label={one.statusLabel ?? ''} phase={one.statusPhase ?? ''} />
+          {terms.chain.map((contract) => (
+            <li key={contract.id} className={contract.id === record.id ? classes.here : undefined}>
+              <span className="num muted">{numberOf(contract)}</span>
+              {contract.id === record.id ? (
+                <span>{contract.title}</span>
+              ) : (
+                <RecordLink record={contract} className="ellipsis" />
+              )}
+              <StatusMark
+                status={contract.status ?? ''}
+                label={contract.statusLabel ?? ''}
+                phase={contract.statusPhase ?? ''}
+              />
             </li>
           ))}
         </ul>
@@ -98,24 +106,24 @@ export function Terms({ record, edits }: SectionProps) {
   );
 }
 
-function figuresOf(t: Catalogue, language: Language, terms: TermsView, ended: boolean): Figure[] {
-  const figures: Figure[] = [];
+function termMetrics(t: Catalogue, language: Language, terms: TermsView, ended: boolean): Figure[] {
+  const metrics: Figure[] = [];
   if (terms.noticeGiven !== undefined)
-    figures.push({ label: t.contracts.noticeGiven, value: namedDay(terms.noticeGiven, language) });
+    metrics.push({ label: t.contracts.noticeGiven, value: namedDay(terms.noticeGiven, language) });
   else if (!ended)
-    figures.push({
+    metrics.push({
       label: t.contracts.noticeUntil,
       value: `${namedDay(terms.noticeUntil, language)}, ${t.contracts.daysLeft(terms.daysLeft)}`,
       hint: terms.sendBy === terms.noticeUntil ? '' : t.contracts.sendBy(namedDay(terms.sendBy, language)),
       bad: terms.daysLeft <= urgentDays,
     });
-  figures.push({ label: t.contracts.endsOn, value: namedDay(terms.end, language) });
+  metrics.push({ label: t.contracts.endsOn, value: namedDay(terms.end, language) });
   if (!ended && terms.noticeGiven === undefined)
-    figures.push({
+    metrics.push({
       label: terms.goesOnUntil === undefined ? t.contracts.withoutNotice : t.contracts.goesOnUntil,
       value: terms.goesOnUntil === undefined ? t.contracts.ends : namedDay(terms.goesOnUntil, language),
     });
   if (terms.yearly > 0)
-    figures.push({ label: t.contracts.yearly, value: amountText(terms.yearly, language, terms.currency) });
-  return figures;
+    metrics.push({ label: t.contracts.yearly, value: amountText(terms.yearly, language, terms.currency) });
+  return metrics;
 }

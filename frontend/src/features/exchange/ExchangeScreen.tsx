@@ -18,32 +18,32 @@ import classes from './exchange.module.css';
 import { ImportProgress } from './ImportProgress';
 import { ProgressLine } from './ProgressLine';
 
-/** The page holds an export as one text; larger files than these are for the command line. */
-const filesBytesMax = 100 * 1024 * 1024;
+/** The page holds an export in one string, so attachments are included only up to this total. Larger exports need the command line. */
+const maxAttachmentBytes = 100 * 1024 * 1024;
 
-const forms: readonly ImportFormat[] = ['auto', 'servicenow-log', 'csv', 'jsonl'];
+const formats: readonly ImportFormat[] = ['auto', 'servicenow-log', 'csv', 'jsonl'];
 
-/** Brings records in from a file, and takes everything out. */
+/** Imports records from a file and exports all records. */
 export function ExchangeScreen() {
   const t = useText();
   return (
     <Page title={t.exchange.title} narrow>
       <Section title={t.exchange.importTitle}>
-        <Import />
+        <ImportSection />
       </Section>
       <Section title={t.exchange.exportTitle}>
-        <Export />
+        <ExportSection />
       </Section>
     </Page>
   );
 }
 
-function Import() {
+function ImportSection() {
   const job = useStore(currentImport);
-  const now = useStore(importUpload);
-  if (now !== null) return <SendingLine now={now} />;
+  const upload = useStore(importUpload);
+  if (upload !== null) return <SendingLine now={upload} />;
   return job === '' ? (
-    <ChooseFile />
+    <ImportFileForm />
   ) : (
     <ImportProgress
       key={job}
@@ -75,20 +75,20 @@ export function SendingLine({ now }: { now: ImportUpload }) {
   );
 }
 
-function ChooseFile() {
+function ImportFileForm() {
   const t = useText();
   const language = useLanguage();
-  const may = useMay('ticket.import');
+  const canImport = useMay('ticket.import');
   const kinds = useImportedKinds();
-  const [form, setForm] = useState<ImportFormat>('auto');
+  const [format, setFormat] = useState<ImportFormat>('auto');
   const [kind, setKind] = useState('incident');
   const [file, setFile] = useState<File | null>(null);
-  const [tried, setTried] = useState(false);
+  const [submitted, setSubmitted] = useState(false);
   const start = () => {
-    setTried(true);
-    if (file !== null) beginImport({ as: form, file, ...(form === 'csv' ? { kind } : {}) }).catch(toastError);
+    setSubmitted(true);
+    if (file !== null) beginImport({ as: format, file, ...(format === 'csv' ? { kind } : {}) }).catch(toastError);
   };
-  if (!may) return <p className={classes.hint}>{t.exchange.notAllowed}</p>;
+  if (!canImport) return <p className={classes.hint}>{t.exchange.notAllowed}</p>;
   return (
     <form
       className={classes.form}
@@ -100,20 +100,20 @@ function ChooseFile() {
     >
       <Select
         label={t.exchange.form}
-        description={t.exchange.formHints[form]}
+        description={t.exchange.formHints[format]}
         inputWrapperOrder={['label', 'input', 'description']}
-        data={forms.map((one) => ({ value: one, label: t.exchange.forms[one] }))}
-        value={form}
+        data={formats.map((option) => ({ value: option, label: t.exchange.forms[option] }))}
+        value={format}
         onChange={(next) => {
-          setForm(forms.find((one) => one === next) ?? form);
+          setFormat(formats.find((option) => option === next) ?? format);
         }}
         allowDeselect={false}
         maw={520}
       />
-      {form === 'csv' && (
+      {format === 'csv' && (
         <Select
           label={t.exchange.kind}
-          data={kinds.map((one) => ({ value: one.kind, label: one.many[language] }))}
+          data={kinds.map((option) => ({ value: option.kind, label: option.many[language] }))}
           value={kind}
           onChange={(next) => {
             if (next !== null) setKind(next);
@@ -143,7 +143,7 @@ function ChooseFile() {
             {file === null ? t.exchange.noFile : `${file.name} · ${fileSize(file.size, language)}`}
           </span>
         </div>
-        {tried && file === null && (
+        {submitted && file === null && (
           <span className={classes.wrong} role="alert">
             {t.exchange.fileMissing}
           </span>
@@ -157,22 +157,22 @@ function ChooseFile() {
   );
 }
 
-function Export() {
+function ExportSection() {
   const t = useText();
   const run = useMutation({
     mutationFn: async () => {
       const name = `holdfast-${dayOf(new Date())}.jsonl`;
       const { figures } = await api.filePolicy();
-      const files = figures.bytes <= filesBytesMax;
-      if (!files) toast({ tone: 'idle', sentence: t.exchange.filesTooLarge });
+      const includeFiles = figures.bytes <= maxAttachmentBytes;
+      if (!includeFiles) toast({ tone: 'idle', sentence: t.exchange.filesTooLarge });
       return saveText(
         { title: t.exchange.exportTitle, name, kind: t.exchange.exportKind, extensions: ['jsonl'] },
-        await api.exportAll(files),
+        await api.exportAll(includeFiles),
         'application/x-ndjson',
       );
     },
-    onSuccess: (where) => {
-      if (where !== null) toast({ tone: 'good', sentence: t.exchange.exported(where) });
+    onSuccess: (savedPath) => {
+      if (savedPath !== null) toast({ tone: 'good', sentence: t.exchange.exported(savedPath) });
     },
     onError: toastError,
   });

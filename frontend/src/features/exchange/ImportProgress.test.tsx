@@ -24,10 +24,10 @@ const plan: ImportPlan = {
   matches: [{ line: 4, kind: 'person', name: 'ana@example.org', id: 'p', title: 'Ana Petrović' }],
   lacking: { caller: 12 },
 };
-const same = (text: string) => ({ en: text, de: text });
+const inBothLanguages = (text: string) => ({ en: text, de: text });
 const kinds = [
-  { ...plainKind('incident', 'Incident'), many: same('Incidents') },
-  { ...plainKind('person', 'Person'), many: same('People') },
+  { ...plainKind('incident', 'Incident'), many: inBothLanguages('Incidents') },
+  { ...plainKind('person', 'Person'), many: inBothLanguages('People') },
 ];
 const job = (part: Partial<Import>): Import => ({
   id: 'j',
@@ -39,7 +39,7 @@ const job = (part: Partial<Import>): Import => ({
   ...part,
 });
 
-function show(part: Partial<Import>) {
+function renderStage(part: Partial<Import>) {
   const [again, run] = [vi.fn(), vi.fn()];
   const client = new QueryClient({ defaultOptions: { queries: { staleTime: Infinity } } });
   client.setQueryData(keys.meta, {
@@ -64,22 +64,22 @@ function show(part: Partial<Import>) {
   return { again, run };
 }
 
-it('says how far, how fast and how much longer, and can be stopped', async () => {
-  const { run } = show({ done: 500, total: 2000, rate: 250 });
+it('shows the progress, rate and remaining time, and can be cancelled', async () => {
+  const { run } = renderStage({ done: 500, total: 2000, rate: 250 });
   expect(screen.getByText('500 of 2,000 · 250 a second · about 6 s left')).toBeVisible();
   expect(screen.getByRole('progressbar', { name: 'Importing: log.csv' })).toHaveAttribute('aria-valuenow', '25');
   await userEvent.setup().click(screen.getByRole('button', { name: 'Cancel' }));
   expect(run).toHaveBeenCalledOnce();
 });
 
-it('counts on while nobody knows the total', () => {
-  show({ state: 'planning', done: 40, total: 0, rate: 0 });
+it('shows only the row count while the total is unknown', () => {
+  renderStage({ state: 'planning', done: 40, total: 0, rate: 0 });
   expect(screen.getByText('40 rows')).toBeVisible();
   expect(screen.queryByText(/left/)).toBeNull();
 });
 
-it('says what would happen, why not, and where the file is wrong', () => {
-  show({ state: 'planned', plan });
+it('shows the planned result, the reasons for skipping and the invalid lines', () => {
+  renderStage({ state: 'planned', plan });
   const table = screen.getByRole('table', { name: 'What would happen: log.csv' });
   const names = within(table)
     .getAllByRole('rowheader')
@@ -99,8 +99,8 @@ it('says what would happen, why not, and where the file is wrong', () => {
   expect(screen.getByRole('button', { name: 'Import now' })).toBeEnabled();
 });
 
-it('imports nothing before a correction was checked', async () => {
-  const { run } = show({ state: 'planned', plan, mapping: 'kind: incident', columns: ['Subject'] });
+it('blocks the import until an edited mapping has been checked', async () => {
+  const { run } = renderStage({ state: 'planned', plan, mapping: 'kind: incident', columns: ['Subject'] });
   const importNow = screen.getByRole('button', { name: 'Import now' });
   expect(importNow).toBeEnabled();
   await userEvent.setup().type(screen.getByRole('textbox', { name: 'Mapping' }), '!');
@@ -111,14 +111,14 @@ it('imports nothing before a correction was checked', async () => {
   expect(run).not.toHaveBeenCalled();
 });
 
-it('offers nothing to import where everything is here', () => {
-  show({ state: 'planned', plan: { ...plan, create: {}, change: 0, errors: [] } });
+it('disables the import when all records already exist', () => {
+  renderStage({ state: 'planned', plan: { ...plan, create: {}, change: 0, errors: [] } });
   expect(screen.getByRole('status')).toHaveTextContent('already here');
   expect(screen.getByRole('button', { name: 'Import now' })).toBeDisabled();
 });
 
-it('keeps the mapping at hand after a failure, so that the file need not be sent again', async () => {
-  const { run } = show({
+it('keeps the mapping editable after a failure, so that the file need not be uploaded again', async () => {
+  const { run } = renderStage({
     state: 'failed',
     mapping: 'kind: incident',
     columns: ['Subject'],

@@ -35,7 +35,7 @@ const emptyPlan: ImportPlan = {
 
 const pollMs = 400;
 
-/** One import from check to result. */
+/** Polls an import job and shows it from the dry run through to the result. */
 export function ImportProgress({ id, again }: { id: string; again: () => void }) {
   const t = useText();
   const client = useQueryClient();
@@ -46,27 +46,27 @@ export function ImportProgress({ id, again }: { id: string; again: () => void })
     refetchInterval: (q) => (isBusy(q.state.data) ? pollMs : false),
   });
   const act = useMutation({
-    mutationFn: (what: () => Promise<Import>) => what(),
+    mutationFn: (request: () => Promise<Import>) => request(),
     onSuccess: (job) => {
       client.setQueryData(keys.importJob(id), job);
     },
     onError: toastError,
   });
-  const over = query.error instanceof ApiError && query.error.code === 'not_found';
+  const isJobGone = query.error instanceof ApiError && query.error.code === 'not_found';
   const { gone } = t.exchange;
   useEffect(() => {
-    if (!over) return;
+    if (!isJobGone) return;
     toast({ tone: 'idle', sentence: gone });
     again();
-  }, [over, gone, again]);
+  }, [isJobGone, gone, again]);
   return (
     <Loaded query={query} lines={3}>
       {(job) => (
         <Stage
           job={job}
           again={again}
-          run={(what) => {
-            act.mutate(what);
+          run={(request) => {
+            act.mutate(request);
           }}
         />
       )}
@@ -74,14 +74,14 @@ export function ImportProgress({ id, again }: { id: string; again: () => void })
   );
 }
 
-interface StageProps {
+interface ImportStageProps {
   job: Import;
   again: () => void;
   run: (what: () => Promise<Import>) => void;
 }
 
-/** What an import shows in each of its states. */
-export function Stage({ job, again, run }: StageProps) {
+/** Renders the view for the current state of an import job. */
+export function Stage({ job, again, run }: ImportStageProps) {
   const t = useText();
   const cancel = () => {
     run(() => api.cancelImport(job.id));
@@ -96,7 +96,7 @@ export function Stage({ job, again, run }: StageProps) {
       cancel={cancel}
     />
   );
-  const more = (
+  const importAgainButton = (
     <div className={classes.line}>
       <Button variant="default" onClick={again}>
         {t.exchange.again}
@@ -111,9 +111,9 @@ export function Stage({ job, again, run }: StageProps) {
     case 'running':
       return progress(t.exchange.running, job.total);
     case 'planned':
-      return <Planned job={job} again={again} run={run} />;
+      return <ImportPreview job={job} again={again} run={run} />;
     case 'done':
-      return <Done job={job} again={again} />;
+      return <ImportResult job={job} again={again} />;
     case 'cancelled':
       return (
         <div className={classes.form}>
@@ -122,7 +122,7 @@ export function Stage({ job, again, run }: StageProps) {
           {job.result !== undefined && job.result !== null && (
             <PlanView done title={t.exchange.resultSoFar} plan={job.result} />
           )}
-          {more}
+          {importAgainButton}
         </div>
       );
     case 'failed':
@@ -135,19 +135,19 @@ export function Stage({ job, again, run }: StageProps) {
               <span className="faint mono">{job.problem?.code}</span>
             </p>
           </div>
-          <Layout job={job} run={run} />
-          <Mapping job={job} run={run} open={(job.table ?? null) === null} />
-          {more}
+          <TableLayoutSection job={job} run={run} />
+          <MappingEditor job={job} run={run} open={(job.table ?? null) === null} />
+          {importAgainButton}
         </div>
       );
   }
 }
 
-function Done({ job, again }: Pick<StageProps, 'job' | 'again'>) {
+function ImportResult({ job, again }: Pick<ImportStageProps, 'job' | 'again'>) {
   const t = useText();
   const navigate = useNavigate();
-  const kind = job.table?.kind ?? 'incident'; // logs have incidents, and an export has all kinds
-  const isOfTickets = kind === 'incident' || kind === 'request';
+  const kind = job.table?.kind ?? 'incident'; // Logs contain incidents; an export contains all kinds.
+  const isTicketImport = kind === 'incident' || kind === 'request';
   return (
     <div className={classes.form}>
       <div role="status">
@@ -157,7 +157,7 @@ function Done({ job, again }: Pick<StageProps, 'job' | 'again'>) {
         <PlanView done title={t.exchange.resultTitle} plan={job.result} />
       )}
       <div className={classes.line}>
-        {isOfTickets ? (
+        {isTicketImport ? (
           <Button onClick={() => void navigate({ to: '/tickets', search: { view: 'all', import: job.id } })}>
             {t.exchange.seeTickets}
           </Button>
@@ -178,11 +178,11 @@ function Done({ job, again }: Pick<StageProps, 'job' | 'again'>) {
   );
 }
 
-function Planned({ job, again, run }: StageProps) {
+function ImportPreview({ job, again, run }: ImportStageProps) {
   const t = useText();
   const plan = job.plan ?? emptyPlan;
-  const nothing = Object.values(plan.create).every((n) => n === 0) && plan.change === 0;
-  const asks = (job.table?.questions ?? []).some((one) => (one.answer ?? '') === '');
+  const nothingToImport = Object.values(plan.create).every((n) => n === 0) && plan.change === 0;
+  const hasOpenQuestions = (job.table?.questions ?? []).some((question) => (question.answer ?? '') === '');
   const [corrected, setCorrected] = useState(false);
   const [remapped, setRemapped] = useState(false);
   const unchecked = corrected || remapped;
@@ -192,16 +192,16 @@ function Planned({ job, again, run }: StageProps) {
   };
   return (
     <div className={classes.form}>
-      {asks ? (
+      {hasOpenQuestions ? (
         <p role="status" className={classes.hint}>
           {t.exchange.asks}
         </p>
       ) : (
         <PlanView done={false} title={`${t.exchange.planTitle}: ${job.name}`} plan={plan} />
       )}
-      {!asks && nothing && plan.errors.length === 0 && <p role="status">{t.exchange.nothingNew}</p>}
-      <Layout job={job} run={run} onTouched={setCorrected} />
-      <Mapping
+      {!hasOpenQuestions && nothingToImport && plan.errors.length === 0 && <p role="status">{t.exchange.nothingNew}</p>}
+      <TableLayoutSection job={job} run={run} onTouched={setCorrected} />
+      <MappingEditor
         key={job.mapping ?? ''}
         job={job}
         run={run}
@@ -213,7 +213,7 @@ function Planned({ job, again, run }: StageProps) {
           onClick={() => {
             run(() => api.runImport(job.id));
           }}
-          disabled={nothing || unchecked}
+          disabled={nothingToImport || unchecked}
           {...(unchecked ? { 'aria-describedby': 'check-first' } : {})}
         >
           {t.exchange.run}
@@ -231,13 +231,13 @@ function Planned({ job, again, run }: StageProps) {
   );
 }
 
-/** What the parts of a plan say that can be corrected. */
-interface Correctable {
+/** The props shared by the editable parts of an import plan. */
+interface EditableProps {
   onTouched?: (touched: boolean) => void;
 }
 
-/** How a table is understood; other files have nothing to correct. */
-function Layout({ job, run, onTouched }: Pick<StageProps, 'job' | 'run'> & Correctable) {
+/** Shows the column and value mapping of a table. Other file formats have nothing to correct. */
+function TableLayoutSection({ job, run, onTouched }: Pick<ImportStageProps, 'job' | 'run'> & EditableProps) {
   const table = job.table ?? null;
   if (table === null) return null;
   return (
@@ -252,8 +252,13 @@ function Layout({ job, run, onTouched }: Pick<StageProps, 'job' | 'run'> & Corre
   );
 }
 
-/** How columns become fields, to change and check again. Files that bring their own fields have none. */
-function Mapping({ job, run, open, onTouched }: Pick<StageProps, 'job' | 'run'> & Correctable & { open: boolean }) {
+/** Edits the text that maps columns to fields, and checks the file again. Files that name their own fields have no mapping. */
+function MappingEditor({
+  job,
+  run,
+  open,
+  onTouched,
+}: Pick<ImportStageProps, 'job' | 'run'> & EditableProps & { open: boolean }) {
   const t = useText();
   const meta = useMeta();
   const mapping = useDraftText(`import/${job.id}`, job.mapping ?? '');
@@ -263,13 +268,13 @@ function Mapping({ job, run, open, onTouched }: Pick<StageProps, 'job' | 'run'> 
   }, [changed, onTouched]);
   if (mapping.text === '' && (job.mapping ?? '') === '') return null;
   const kind = /^kind: *([a-z]+)/m.exec(mapping.text)?.[1];
-  const fields = (meta?.kinds.find((one) => one.name === kind)?.fields ?? [])
-    .filter((one) => one.rule !== 'number' && one.rule !== 'list')
-    .map((one) => one.name);
+  const fields = (meta?.kinds.find((definition) => definition.name === kind)?.fields ?? [])
+    .filter((field) => field.rule !== 'number' && field.rule !== 'list')
+    .map((field) => field.name);
   const check = () => {
     run(async () => {
       const planned = await api.planImport(job.id, mapping.text);
-      // The program now holds the mapping and gives it back, in its own order.
+      // The backend now holds the mapping and returns it in its own order, so the local draft is obsolete.
       mapping.drop();
       return planned;
     });
@@ -282,8 +287,8 @@ function Mapping({ job, run, open, onTouched }: Pick<StageProps, 'job' | 'run'> 
   return (
     <details open={open} className={classes.mapping}>
       <summary>{t.exchange.mapping}</summary>
-      <Names label={t.exchange.columns} names={job.columns ?? []} />
-      {(job.columns ?? []).length > 0 && <Names label={t.exchange.fields} names={fields} />}
+      <NameList label={t.exchange.columns} names={job.columns ?? []} />
+      {(job.columns ?? []).length > 0 && <NameList label={t.exchange.fields} names={fields} />}
       <Textarea
         aria-label={t.exchange.mapping}
         description={t.exchange.mappingHint}
@@ -312,13 +317,13 @@ function Mapping({ job, run, open, onTouched }: Pick<StageProps, 'job' | 'run'> 
   );
 }
 
-function Names({ label, names }: { label: string; names: readonly string[] }) {
+function NameList({ label, names }: { label: string; names: readonly string[] }) {
   if (names.length === 0) return null;
   return (
     <p className="muted">
       {label}:{' '}
-      {names.map((one) => (
-        <code key={one}>{one}</code>
+      {names.map((name) => (
+        <code key={name}>{name}</code>
       ))}
     </p>
   );

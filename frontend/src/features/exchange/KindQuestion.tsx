@@ -5,7 +5,7 @@ import { useImportedKinds } from '@/records/kinds';
 
 interface Props {
   table: ImportTable;
-  /** the kinds that fit the headings, the likeliest first */
+  /** The kinds that match the column headings, most likely first. */
   likely: readonly string[];
   choose: (kind: string) => void;
 }
@@ -14,15 +14,15 @@ interface Props {
 export function KindQuestion({ table, likely, choose }: Props) {
   const t = useText();
   const language = useLanguage();
-  const kinds = useImportedKinds().map((one) => ({ value: one.kind, label: one.many[language] }));
+  const kinds = useImportedKinds().map((kind) => ({ value: kind.kind, label: kind.many[language] }));
   const data = [
-    { group: t.exchange.likelyKinds, items: likely.flatMap((name) => kinds.filter((one) => one.value === name)) },
-    { group: t.exchange.otherKinds, items: kinds.filter((one) => !likely.includes(one.value)) },
+    { group: t.exchange.likelyKinds, items: likely.flatMap((name) => kinds.filter((option) => option.value === name)) },
+    { group: t.exchange.otherKinds, items: kinds.filter((option) => !likely.includes(option.value)) },
   ];
   return (
     <Select
       label={t.exchange.questions.kind}
-      description={`${t.exchange.columns}: ${table.columns.map((one) => one.name).join(', ')}`}
+      description={`${t.exchange.columns}: ${table.columns.map((column) => column.name).join(', ')}`}
       placeholder={t.exchange.choose}
       required
       searchable

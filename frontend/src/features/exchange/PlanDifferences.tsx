@@ -5,14 +5,14 @@ import { useLanguage, useText } from '@/state/language';
 import { RecordLink } from '@/records/links';
 import classes from './exchange.module.css';
 
-/** Which records an import changes, from what to what, and before them where what people wrote stays. */
+/** Lists the field values that an import would change. Fields in which a manual edit is kept come first. */
 export function PlanDifferences({ plan }: { plan: ImportPlan }) {
   const t = useText();
   const language = useLanguage();
   const differences = [...(plan.differences ?? [])].sort((a, b) => Number(b.kept) - Number(a.kept));
   if (differences.length === 0) return null;
-  const more = (plan.differenceCount ?? 0) - differences.length;
-  const inWords = ({ type }: ImportDifference, value: string) => {
+  const omittedCount = (plan.differenceCount ?? 0) - differences.length;
+  const formatValue = ({ type }: ImportDifference, value: string) => {
     if (value === '') return '–';
     if (type === 'instant') return dateOrTime(new Date(value), language);
     if (type === 'flag') return value === 'true' ? t.common.yes : t.common.no;
@@ -33,21 +33,21 @@ export function PlanDifferences({ plan }: { plan: ImportPlan }) {
             </tr>
           </thead>
           <tbody>
-            {differences.map((one, i) => (
+            {differences.map((difference, i) => (
               <tr key={i}>
                 <td>
-                  <RecordLink record={one.record} />
+                  <RecordLink record={difference.record} />
                 </td>
-                <td>{fieldLabel(t, one.field, one.label)}</td>
+                <td>{fieldLabel(t, difference.field, difference.label)}</td>
                 <td>
-                  {inWords(one, one.here)} {one.kept && <b>({t.exchange.stays})</b>}
+                  {formatValue(difference, difference.here)} {difference.kept && <b>({t.exchange.stays})</b>}
                 </td>
-                <td>{inWords(one, one.there)}</td>
+                <td>{formatValue(difference, difference.there)}</td>
               </tr>
             ))}
           </tbody>
         </table>
-        {more > 0 && <p className="muted">{t.impact.more(more)}</p>}
+        {omittedCount > 0 && <p className="muted">{t.impact.more(omittedCount)}</p>}
       </div>
     </div>
   );

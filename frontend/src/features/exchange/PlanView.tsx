@@ -6,32 +6,32 @@ import classes from './exchange.module.css';
 import { PlanDifferences } from './PlanDifferences';
 import { PlanWarnings } from './PlanWarnings';
 
-const shownErrors = 200;
+const maxErrorsShown = 200;
 
-/** What an import would do, or has done: by kind, what is skipped and why, and which lines could not be read. */
+/** Summarises what an import would do or has done: counts by kind, skipped records with reasons, and unreadable lines. */
 export function PlanView({ title, plan, done }: { title: string; plan: ImportPlan; done: boolean }) {
   const t = useText();
   const language = useLanguage();
-  const figure = (n: number) => n.toLocaleString(language);
+  const formatCount = (n: number) => n.toLocaleString(language);
   const kinds = useAllKinds();
-  const place = (name: string) => {
-    const at = kinds.findIndex((one) => one.kind === name);
+  const kindOrder = (name: string) => {
+    const at = kinds.findIndex((kind) => kind.kind === name);
     return at < 0 ? kinds.length : at;
   };
   const created = Object.entries(plan.create)
     .filter(([, n]) => n > 0)
-    .sort(([a], [b]) => place(a) - place(b));
+    .sort(([a], [b]) => kindOrder(a) - kindOrder(b));
   const reasons = Object.entries(plan.reasons ?? {});
   const samples = plan.samples ?? [];
-  const lacking = Object.entries(plan.lacking ?? {});
+  const missingFields = Object.entries(plan.lacking ?? {});
   const kept = Object.entries(plan.kept ?? {});
-  const noPlace = Object.entries(plan.leftOut ?? {}).flatMap(([kind, fields]) =>
+  const unmappedFields = Object.entries(plan.leftOut ?? {}).flatMap(([kind, fields]) =>
     Object.entries(fields).map(([field, n]) => ({ kind, field, n })),
   );
   const matches = plan.matches ?? [];
-  // Attached files are counted beside the records.
+  // Attachments are counted under the pseudo-kind "file".
   const kindName = (name: string) =>
-    name === 'file' ? t.exchange.files : (kinds.find((one) => one.kind === name)?.many[language] ?? name);
+    name === 'file' ? t.exchange.files : (kinds.find((kind) => kind.kind === name)?.many[language] ?? name);
   const rows: [string, number][] = [
     ...created.map(([kind, n]): [string, number] => [
       `${kindName(kind)} ${done ? t.exchange.created : t.exchange.willCreate}`,
@@ -55,7 +55,7 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
           {rows.map(([name, n]) => (
             <tr key={name} data-none={n === 0}>
               <th scope="row">{name}</th>
-              <td>{n === 0 ? t.exchange.none : figure(n)}</td>
+              <td>{n === 0 ? t.exchange.none : formatCount(n)}</td>
             </tr>
           ))}
         </tbody>
@@ -66,33 +66,33 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
           <ul className={classes.reasons}>
             {reasons.map(([reason, n]) => (
               <li key={reason}>
-                <span className="num">{figure(n)}</span> {t.exchange.said(reason)}
+                <span className="num">{formatCount(n)}</span> {t.exchange.said(reason)}
               </li>
             ))}
           </ul>
         </div>
       )}
-      <Errors errors={plan.errors} />
+      <LineErrors errors={plan.errors} />
       <PlanWarnings warnings={plan.warnings ?? []} />
-      {lacking.length > 0 && (
+      {missingFields.length > 0 && (
         <div>
           <h4>{t.exchange.lacking}</h4>
           <ul className={classes.reasons}>
-            {lacking.map(([field, n]) => (
+            {missingFields.map(([field, n]) => (
               <li key={field}>
-                <span className="num">{figure(n)}</span> {t.exchange.without(fieldSaid(t, field))}
+                <span className="num">{formatCount(n)}</span> {t.exchange.without(fieldSaid(t, field))}
               </li>
             ))}
           </ul>
         </div>
       )}
-      {noPlace.length > 0 && (
+      {unmappedFields.length > 0 && (
         <div>
           <h4>{t.exchange.noPlace}</h4>
           <ul className={classes.reasons}>
-            {noPlace.map(({ kind, field, n }) => (
+            {unmappedFields.map(({ kind, field, n }) => (
               <li key={`${kind}/${field}`}>
-                <span className="num">{figure(n)}</span> {kindName(kind)}: {fieldSaid(t, field)}
+                <span className="num">{formatCount(n)}</span> {kindName(kind)}: {fieldSaid(t, field)}
               </li>
             ))}
           </ul>
@@ -104,7 +104,7 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
           <ul className={classes.reasons}>
             {kept.map(([field, n]) => (
               <li key={field}>
-                <span className="num">{figure(n)}</span> {fieldSaid(t, field)}
+                <span className="num">{formatCount(n)}</span> {fieldSaid(t, field)}
               </li>
             ))}
           </ul>
@@ -115,8 +115,10 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
         <details open={matches.length <= 8}>
           <summary>{t.exchange.matches(matches.length)}</summary>
           <ul className={classes.reasons}>
-            {matches.map((one) => (
-              <li key={`${one.kind}/${one.name}`}>{t.exchange.match(one.name, one.title, kindName(one.kind))}</li>
+            {matches.map((match) => (
+              <li key={`${match.kind}/${match.name}`}>
+                {t.exchange.match(match.name, match.title, kindName(match.kind))}
+              </li>
             ))}
           </ul>
         </details>
@@ -125,8 +127,8 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
         <div>
           <h4>{t.exchange.samples}</h4>
           <ul className={classes.samples}>
-            {samples.slice(0, 5).map((one, i) => (
-              <li key={i}>{one}</li>
+            {samples.slice(0, 5).map((sample, i) => (
+              <li key={i}>{sample}</li>
             ))}
           </ul>
         </div>
@@ -135,7 +137,7 @@ export function PlanView({ title, plan, done }: { title: string; plan: ImportPla
   );
 }
 
-function Errors({ errors }: { errors: ImportPlan['errors'] }) {
+function LineErrors({ errors }: { errors: ImportPlan['errors'] }) {
   const t = useText();
   if (errors.length === 0) return null;
   return (
@@ -151,15 +153,17 @@ function Errors({ errors }: { errors: ImportPlan['errors'] }) {
             </tr>
           </thead>
           <tbody>
-            {errors.slice(0, shownErrors).map((one, i) => (
+            {errors.slice(0, maxErrorsShown).map((error, i) => (
               <tr key={i}>
-                <td className="num">{one.line}</td>
-                <td>{t.exchange.said(one.reason)}</td>
+                <td className="num">{error.line}</td>
+                <td>{t.exchange.said(error.reason)}</td>
               </tr>
             ))}
           </tbody>
         </table>
-        {errors.length > shownErrors && <p className="muted">{t.exchange.moreErrors(errors.length - shownErrors)}</p>}
+        {errors.length > maxErrorsShown && (
+          <p className="muted">{t.exchange.moreErrors(errors.length - maxErrorsShown)}</p>
+        )}
       </div>
     </details>
   );

@@ -6,24 +6,24 @@ import classes from './exchange.module.css';
 interface ProgressLineProps {
   label: string;
   done: number;
-  /** 0 while nobody knows */
+  /** 0 while the total is unknown. */
   total: number;
-  /** how far it is, where that is no number of rows */
+  /** Replaces the progress text if the progress is not measured in rows. */
   figures?: string;
-  /** a second */
+  /** Units per second. */
   rate: number;
   rateText?: (n: number) => string;
   hint?: string;
   cancel: () => void;
 }
 
-/** Long work: how far, how fast, how much longer, and the way out. */
+/** A progress bar for a long operation, with its rate, the remaining time and a cancel button. */
 export function ProgressLine({ label, done, total, figures, rate, rateText, hint, cancel }: ProgressLineProps) {
   const t = useText();
   const known = total > 0;
-  const counted =
+  const progressText =
     figures ?? (known ? t.exchange.progress(Math.min(done, total), total) : done > 0 ? t.exchange.rows(done) : '');
-  const left = known && rate > 0 && done < total ? t.exchange.left(spanText((total - done) / rate)) : '';
+  const remainingText = known && rate > 0 && done < total ? t.exchange.left(spanText((total - done) / rate)) : '';
   const speed = rate > 0 ? (rateText ?? t.exchange.rate)(rate) : '';
   return (
     <div className={classes.form}>
@@ -38,7 +38,9 @@ export function ProgressLine({ label, done, total, figures, rate, rateText, hint
         transitionDuration={100}
       />
       <div className={classes.line}>
-        <span className={classes.figuresLine}>{[counted, speed, left].filter((part) => part !== '').join(' · ')}</span>
+        <span className={classes.figuresLine}>
+          {[progressText, speed, remainingText].filter((part) => part !== '').join(' · ')}
+        </span>
         <Button variant="default" size="compact-sm" onClick={cancel}>
           {t.exchange.cancel}
         </Button>

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { show } from '@test/world';
 import { SendingLine } from './ExchangeScreen';
 
-it('says how much of a file is read as people say sizes', async () => {
+it('shows the upload progress in human-readable sizes', async () => {
   await show(
     <SendingLine
       now={{ name: 'log.csv', sent: 2_100_000, total: 8_000_000, rate: 590_000, stop: new AbortController() }}

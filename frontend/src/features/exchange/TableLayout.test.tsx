@@ -37,7 +37,7 @@ const table: ImportTable = {
   ],
 };
 
-function show(part: Partial<ImportTable> = {}) {
+function renderLayout(part: Partial<ImportTable> = {}) {
   const correct = vi.fn();
   const client = new QueryClient({ defaultOptions: { queries: { staleTime: Infinity } } });
   const status = {
@@ -64,7 +64,7 @@ function show(part: Partial<ImportTable> = {}) {
 }
 
 it('asks for an uncertain kind, likely kinds first, and checks again with the answer', async () => {
-  const { correct, user } = show({
+  const { correct, user } = renderLayout({
     kind: '',
     fields: [],
     words: [],
@@ -72,7 +72,7 @@ it('asks for an uncertain kind, likely kinds first, and checks again with the an
   });
   await user.click(screen.getByRole('combobox', { name: /Which kind of record/ }));
   const options = screen.getAllByRole('option');
-  expect(options.map((one) => one.textContent)).toEqual([
+  expect(options.map((option) => option.textContent)).toEqual([
     expect.stringMatching(/^Request/),
     expect.stringMatching(/^Incident/),
   ]);
@@ -85,8 +85,8 @@ async function choose(user: ReturnType<typeof userEvent.setup>, name: string | R
   await user.click(screen.getByRole('option', { name: option }));
 }
 
-it('takes no check before the file is unambiguous', async () => {
-  const { correct, user } = show();
+it('does not allow checking again until every question is answered', async () => {
+  const { correct, user } = renderLayout();
   const check = screen.getByRole('button', { name: 'Check again' });
   await choose(user, 'Bemerkung: Goes into', 'Description');
   expect(check).toBeDisabled();
@@ -99,8 +99,8 @@ it('takes no check before the file is unambiguous', async () => {
   });
 });
 
-it('shows values beside each column, and says what became of words and numbers', async () => {
-  const { correct, user } = show({ questions: [] });
+it('shows sample values for each column and sends the corrected value and key mappings', async () => {
+  const { correct, user } = renderLayout({ questions: [] });
   expect(screen.getByRole('row', { name: /Titel.*Scanner klemmt/ })).toBeVisible();
   expect(screen.getByRole('combobox', { name: 'Nr: Goes into' })).toHaveValue('Number in the former tool');
   await choose(user, 'geparkt: Becomes', 'On hold');
@@ -114,8 +114,8 @@ it('shows values beside each column, and says what became of words and numbers',
   });
 });
 
-it('takes a kind of ticket that nobody knows for the kind of the list, until people say otherwise', async () => {
-  const { correct, user } = show({
+it("maps an unknown ticket type to the table's kind unless the user chooses another", async () => {
+  const { correct, user } = renderLayout({
     questions: [],
     words: [{ field: 'ticket_kind', word: 'Question', known: false, count: 2 }],
   });

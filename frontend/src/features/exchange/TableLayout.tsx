@@ -9,23 +9,23 @@ import { useImportedKinds } from '@/records/kinds';
 import classes from './exchange.module.css';
 import { KindQuestion } from './KindQuestion';
 
-/** In a list of fields: the column that holds the number of the other tool. */
+/** The option that marks a column as holding the record numbers of the source system. */
 const numberColumn = '#number';
-/** In a list of fields or choices: nothing. */
-const nothing = '#nothing';
-/** A column that says whether a line is an incident, a request or what is behind these. */
+/** The option that leaves a column or a value out of the import. */
+const skipOption = '#nothing';
+/** The pseudo-field for a column that says whether a row is an incident, request, problem or change. */
 const ticketKind = 'ticket_kind';
-const kindsOfTicket = ['incident', 'request', 'problem', 'change'];
+const ticketKinds = ['incident', 'request', 'problem', 'change'];
 
 interface Props {
   table: ImportTable;
-  /** has the file checked again with what was changed */
+  /** Checks the file again with the corrections applied. */
   correct: (corrections: ImportCorrections) => void;
-  /** hears whether something is changed that the last check did not know */
+  /** Reports whether there are corrections that have not been checked yet. */
   onTouched?: (touched: boolean) => void;
 }
 
-/** How a table is understood: its questions, its columns and its words, each to correct. */
+/** Shows how an imported table is interpreted and lets the user answer questions and correct the column and value mappings. */
 export function TableLayout({ table, correct, onTouched }: Props) {
   const t = useText();
   const language = useLanguage();
@@ -33,29 +33,36 @@ export function TableLayout({ table, correct, onTouched }: Props) {
   const [columns, setColumns] = useState<Record<string, string>>({});
   const [words, setWords] = useState<Record<string, Record<string, string>>>({});
   const [answers, setAnswers] = useState<Record<string, string>>({});
-  const unanswered = table.questions.some((one) => (one.answer ?? '') === '' && answers[one.about] === undefined);
-  const changed = [columns, words, answers].some((one) => Object.keys(one).length > 0);
+  const unanswered = table.questions.some(
+    (question) => (question.answer ?? '') === '' && answers[question.about] === undefined,
+  );
+  const changed = [columns, words, answers].some((corrections) => Object.keys(corrections).length > 0);
   useEffect(() => {
     onTouched?.(changed);
   }, [changed, onTouched]);
   const check = () => {
     const key = Object.entries(columns).find(([, field]) => field === numberColumn)?.[0];
-    const freed = table.key !== undefined && columns[table.key] !== undefined;
+    const keyColumnRemapped = table.key !== undefined && columns[table.key] !== undefined;
     const fields = Object.fromEntries(
       Object.entries(columns).map(([column, field]) => [
         column,
-        field === numberColumn || field === nothing ? '' : field,
+        field === numberColumn || field === skipOption ? '' : field,
       ]),
     );
-    correct({ columns: fields, words, answers, ...(key !== undefined ? { key } : freed ? { key: '' } : {}) });
+    correct({
+      columns: fields,
+      words,
+      answers,
+      ...(key !== undefined ? { key } : keyColumnRemapped ? { key: '' } : {}),
+    });
   };
-  const kindQuestion = table.questions.find((one) => one.about === 'kind');
+  const kindQuestion = table.questions.find((question) => question.about === 'kind');
   if (kindQuestion !== undefined)
     return (
       <section aria-label={t.exchange.layout} className={classes.plan}>
         <KindQuestion
           table={table}
-          likely={kindQuestion.choices.map((one) => one.key)}
+          likely={kindQuestion.choices.map((choice) => choice.key)}
           choose={(kind) => {
             correct({ kind });
           }}
@@ -75,7 +82,7 @@ export function TableLayout({ table, correct, onTouched }: Props) {
         <>
           <Select
             label={t.exchange.kind}
-            data={kinds.map((one) => ({ value: one.kind, label: one.many[language] }))}
+            data={kinds.map((kind) => ({ value: kind.kind, label: kind.many[language] }))}
             value={table.kind}
             allowDeselect={false}
             maw={240}
@@ -83,7 +90,7 @@ export function TableLayout({ table, correct, onTouched }: Props) {
               if (kind !== null && kind !== table.kind) correct({ kind });
             }}
           />
-          <Columns
+          <ColumnMappings
             table={table}
             chosen={columns}
             choose={(column, field) => {
@@ -92,7 +99,7 @@ export function TableLayout({ table, correct, onTouched }: Props) {
           />
         </>
       )}
-      <Words
+      <ValueMappings
         table={table}
         chosen={words}
         choose={(field, word, key) => {
@@ -119,45 +126,45 @@ function Questions({
   answer: (about: string, key: string) => void;
 }) {
   const t = useText();
-  return table.questions.map((one) => {
-    const asked = t.exchange.questions[one.about];
-    const value = answers[one.about] ?? one.answer ?? null;
-    if (one.choices.length === 0)
+  return table.questions.map((question) => {
+    const label = t.exchange.questions[question.about];
+    const value = answers[question.about] ?? question.answer ?? null;
+    if (question.choices.length === 0)
       return (
         <TextInput
-          key={one.about}
-          label={asked}
+          key={question.about}
+          label={label}
           value={value ?? ''}
           maw={320}
           onChange={(event) => {
-            answer(one.about, event.currentTarget.value);
+            answer(question.about, event.currentTarget.value);
           }}
         />
       );
     return (
       <Select
-        key={one.about}
-        label={asked}
+        key={question.about}
+        label={label}
         placeholder={t.exchange.choose}
-        required={(one.answer ?? '') === ''}
+        required={(question.answer ?? '') === ''}
         value={value}
         allowDeselect={false}
         maw={520}
-        data={one.choices.map((choice) => ({
+        data={question.choices.map((choice) => ({
           value: choice.key,
           label: [(t.exchange.answers as Record<string, string>)[choice.key] ?? choice.key, choice.sample]
             .filter((part) => part !== '')
             .join(': '),
         }))}
         onChange={(key) => {
-          if (key !== null) answer(one.about, key);
+          if (key !== null) answer(question.about, key);
         }}
       />
     );
   });
 }
 
-function Columns({
+function ColumnMappings({
   table,
   chosen,
   choose,
@@ -167,9 +174,9 @@ function Columns({
   choose: (column: string, field: string) => void;
 }) {
   const t = useText();
-  const names = [...new Set(table.columns.map((one) => one.name))].filter((name) => name !== '');
+  const names = [...new Set(table.columns.map((column) => column.name))].filter((name) => name !== '');
   const data = [
-    { value: nothing, label: t.exchange.leftOut },
+    { value: skipOption, label: t.exchange.leftOut },
     { value: numberColumn, label: t.exchange.formerNumber },
     ...table.fields.map((field) => ({
       value: field.key,
@@ -189,8 +196,8 @@ function Columns({
         </thead>
         <tbody>
           {names.map((name) => {
-            const column = table.columns.find((one) => one.name === name);
-            const now = column?.field ?? (name === table.key ? numberColumn : nothing);
+            const column = table.columns.find((candidate) => candidate.name === name);
+            const detected = column?.field ?? (name === table.key ? numberColumn : skipOption);
             return (
               <tr key={name}>
                 <th scope="row">{name}</th>
@@ -199,7 +206,7 @@ function Columns({
                     size="xs"
                     aria-label={`${name}: ${t.exchange.goesInto}`}
                     data={data}
-                    value={chosen[name] ?? now}
+                    value={chosen[name] ?? detected}
                     allowDeselect={false}
                     searchable
                     onChange={(field) => {
@@ -210,8 +217,8 @@ function Columns({
                 </td>
                 <td className="muted">
                   {table.columns
-                    .filter((one) => one.name === name)
-                    .flatMap((one) => one.samples)
+                    .filter((candidate) => candidate.name === name)
+                    .flatMap((candidate) => candidate.samples)
                     .slice(0, 3)
                     .join(' · ')}
                 </td>
@@ -224,7 +231,7 @@ function Columns({
   );
 }
 
-function Words({
+function ValueMappings({
   table,
   chosen,
   choose,
@@ -237,18 +244,18 @@ function Words({
   const language = useLanguage();
   const meta = useMeta();
   const kinds = useImportedKinds();
-  const fields = meta?.kinds.find((one) => one.name === table.kind)?.fields ?? [];
+  const fields = meta?.kinds.find((kind) => kind.name === table.kind)?.fields ?? [];
   const choicesOf = (field: string) =>
     field === ticketKind
       ? kinds
-          .filter((one) => kindsOfTicket.includes(one.kind))
-          .map((one) => ({ value: one.kind, label: one.one[language] }))
+          .filter((kind) => ticketKinds.includes(kind.kind))
+          .map((kind) => ({ value: kind.kind, label: kind.one[language] }))
       : (fields.find((known) => known.name === field)?.choices ?? []).map((choice) => ({
           value: choice.key,
           label: choice.label,
         }));
-  const withoutCounterpart = (word: ImportTable['words'][number]) => {
-    if (word.field === ticketKind) return kinds.find((one) => one.kind === table.kind)?.one[language];
+  const unmappedPlaceholder = (word: ImportTable['words'][number]) => {
+    if (word.field === ticketKind) return kinds.find((kind) => kind.kind === table.kind)?.one[language];
     return word.kept === true ? t.exchange.newCategory : t.exchange.noCounterpart;
   };
   if (table.words.length === 0) return null;
@@ -264,36 +271,36 @@ function Words({
           </tr>
         </thead>
         <tbody>
-          {table.words.map((one) => {
-            const field = fields.find((known) => known.name === one.field);
-            const now = one.known ? (one.key ?? '') : null;
+          {table.words.map((entry) => {
+            const field = fields.find((known) => known.name === entry.field);
+            const detected = entry.known ? (entry.key ?? '') : null;
             return (
-              <tr key={`${one.field}/${one.word}`}>
+              <tr key={`${entry.field}/${entry.word}`}>
                 <th scope="row">
                   <span className="muted">
-                    {one.field === ticketKind
+                    {entry.field === ticketKind
                       ? t.exchange.beside.ticket_kind
-                      : fieldLabel(t, one.field, field?.label ?? one.field)}
+                      : fieldLabel(t, entry.field, field?.label ?? entry.field)}
                   </span>{' '}
-                  {one.word}
+                  {entry.word}
                 </th>
                 <td>
                   <Select
                     size="xs"
-                    aria-label={`${one.word}: ${t.exchange.becomes}`}
-                    placeholder={withoutCounterpart(one)}
+                    aria-label={`${entry.word}: ${t.exchange.becomes}`}
+                    placeholder={unmappedPlaceholder(entry)}
                     allowDeselect={false}
                     data={[
-                      ...(one.field === ticketKind ? [] : [{ value: nothing, label: t.exchange.leftOut }]),
-                      ...choicesOf(one.field),
+                      ...(entry.field === ticketKind ? [] : [{ value: skipOption, label: t.exchange.leftOut }]),
+                      ...choicesOf(entry.field),
                     ]}
-                    value={orNothing(chosen[one.field]?.[one.word] ?? now)}
+                    value={toOptionValue(chosen[entry.field]?.[entry.word] ?? detected)}
                     onChange={(key) => {
-                      if (key !== null) choose(one.field, one.word, key === nothing ? '' : key);
+                      if (key !== null) choose(entry.field, entry.word, key === skipOption ? '' : key);
                     }}
                   />
                 </td>
-                <td className="num">{one.count}</td>
+                <td className="num">{entry.count}</td>
               </tr>
             );
           })}
@@ -303,4 +310,4 @@ function Words({
   );
 }
 
-const orNothing = (key: string | null) => (key === '' ? nothing : key);
+const toOptionValue = (key: string | null) => (key === '' ? skipOption : key);

@@ -7,20 +7,20 @@ import { CreateForm } from '@/records/form/CreateForm';
 import { Dialog } from '@/ui/Dialog';
 import { mayCreate, newOf, useKind, usePathOf } from '@/records/kinds';
 
-interface AddingProps {
+interface AddRecordButtonProps {
   of: string;
-  /** what it is added to; what is typed is kept under that */
+  /** Identifies the parent record. The form's draft is stored under it. */
   to: string;
   initial: Values;
   fields: readonly string[];
   required?: readonly string[];
   hint?: string;
-  /** its page opens afterwards */
+  /** Opens the new record's page after creating it. */
   opens?: boolean;
 }
 
-/** A button and its form, for a record that belongs to what is on the screen. */
-export function Adding({ of, to, opens = false, required = ['title'], ...form }: AddingProps) {
+/** A button that opens a form for creating a record related to the one on screen. */
+export function Adding({ of, to, opens = false, required = ['title'], ...form }: AddRecordButtonProps) {
   const t = useText();
   const language = useLanguage();
   const kind = useKind(of);
@@ -51,9 +51,9 @@ export function Adding({ of, to, opens = false, required = ['title'], ...form }:
             required={required}
             submitLabel={t.record.create}
             onBack={close}
-            onCreated={(made) => {
+            onCreated={(created) => {
               close();
-              if (opens) void navigate({ to: pathOf(made) });
+              if (opens) void navigate({ to: pathOf(created) });
             }}
           />
         </Dialog>

@@ -12,6 +12,7 @@ import { fieldNamed } from '@/records/page/RecordPage';
 import { Adding } from './AddRecordButton';
 import { Band } from './RiskBand';
 
+/** Compares the treatment options of a risk by cost and residual risk, and lets the user choose one. */
 export function Alternatives({ record, edits }: SectionProps) {
   const t = useText();
   const language = useLanguage();
@@ -20,11 +21,11 @@ export function Alternatives({ record, edits }: SectionProps) {
   if (risk === undefined || field === undefined) return null;
   const { alternatives = [], currency } = risk;
   const costs = alternatives.flatMap(({ yearly }) => yearly ?? []);
-  const rows = alternatives.map(({ record: one, cost, yearly, left, chosen }, i) => ({
-    key: one.id,
+  const rows = alternatives.map(({ record: alternative, cost, yearly, left, chosen }, i) => ({
+    key: alternative.id,
     cells: [
       <div key="name">
-        {i === 0 ? t.governance.doNothing : <RecordLink record={one}>{one.title}</RecordLink>}
+        {i === 0 ? t.governance.doNothing : <RecordLink record={alternative}>{alternative.title}</RecordLink>}
         {costs.length > 1 && yearly === Math.min(...costs) && <span className="muted"> · {t.governance.cheapest}</span>}
       </div>,
       amountText(cost, language, currency),
@@ -36,7 +37,7 @@ export function Alternatives({ record, edits }: SectionProps) {
           size="compact-xs"
           variant={chosen ? 'filled' : 'default'}
           aria-pressed={chosen}
-          onClick={() => void edits.setField(field, field, chosen ? null : one.id)}
+          onClick={() => void edits.setField(field, field, chosen ? null : alternative.id)}
         >
           {chosen ? t.governance.chosen : t.governance.choose}
         </Button>

@@ -9,6 +9,7 @@ import { Adding } from './AddRecordButton';
 import { RecordLines } from './RecordLines';
 import classes from './governance.module.css';
 
+/** Shows an audit's findings and samples, and exports the audit pack. */
 export function Audit({ record }: SectionProps) {
   const t = useText();
   const audit = useQuery(governanceQueries.audit(record.id)).data;
@@ -34,7 +35,7 @@ export function Audit({ record }: SectionProps) {
         }
       >
         <p className="muted">
-          {t.governance.packHint} <code>{verifying}</code>
+          {t.governance.packHint} <code>{verifyCommand}</code>
         </p>
       </Section>
       <Section
@@ -66,4 +67,4 @@ export function Audit({ record }: SectionProps) {
   );
 }
 
-const verifying = 'holdfast audit verify FILE';
+const verifyCommand = 'holdfast audit verify FILE';

@@ -27,11 +27,11 @@ export function Lit({ is }: { is: Control['light'] }) {
   return <Light is={is} label={t.governance.lights[is]} />;
 }
 
-function ControlLines({ controls }: { controls: readonly Control[] }) {
+function ControlList({ controls }: { controls: readonly Control[] }) {
   const t = useText();
   const language = useLanguage();
   const part = usePart(controls, 50);
-  const about = ({ owner, level, aim, lastHeld, light }: Control) => [
+  const describe = ({ owner, level, aim, lastHeld, light }: Control) => [
     owner,
     level + aim !== '' && t.governance.level(level || '–', aim || '–'),
     light === 'red' && lastHeld !== undefined && `${t.governance.lastHeld}: ${dayText(new Date(lastHeld), language)}`,
@@ -39,15 +39,15 @@ function ControlLines({ controls }: { controls: readonly Control[] }) {
   return (
     <>
       <ul className={shared.lines}>
-        {part.shown.map((one) => (
-          <li key={one.record.id}>
+        {part.shown.map((control) => (
+          <li key={control.record.id}>
             <div className={shared.wide}>
-              <Numbered record={one.record} />
+              <Numbered record={control.record} />
               <div className="muted">
-                {[...about(one), ...one.proofs.map(({ text }) => text)].filter(Boolean).join(' · ')}
+                {[...describe(control), ...control.proofs.map(({ text }) => text)].filter(Boolean).join(' · ')}
               </div>
             </div>
-            <Lit is={one.light} />
+            <Lit is={control.light} />
           </li>
         ))}
       </ul>
@@ -56,6 +56,7 @@ function ControlLines({ controls }: { controls: readonly Control[] }) {
   );
 }
 
+/** Lists all controls with their effectiveness. */
 export function StandingScreen() {
   const t = useText();
   const language = useLanguage();
@@ -76,7 +77,7 @@ export function StandingScreen() {
           controls.length === 0 ? (
             <Empty icon={IconShieldCheck} title={t.governance.noControls} hint={t.governance.noControlsHint} />
           ) : (
-            <ControlLines controls={controls} />
+            <ControlList controls={controls} />
           )
         }
       </Loaded>
@@ -84,18 +85,19 @@ export function StandingScreen() {
   );
 }
 
-/** How the controls stand that a record names. */
+/** Shows the status of the controls that a record refers to. */
 export function ItsControls({ record }: SectionProps) {
   const t = useText();
   const language = useLanguage();
   const controls = useQuery(governanceQueries.controls(language, record.id)).data?.controls ?? [];
   return controls.length === 0 ? null : (
     <Section title={t.fields.controls}>
-      <ControlLines controls={controls} />
+      <ControlList controls={controls} />
     </Section>
   );
 }
 
+/** Shows a control's status and the evidence for it, and offers to add evidence. */
 export function Evidence({ record }: SectionProps) {
   const t = useText();
   const language = useLanguage();
@@ -129,18 +131,18 @@ export function Evidence({ record }: SectionProps) {
       >
         {proofs.length === 0 && <p className="muted">{t.governance.noEvidence}</p>}
         <ul className={shared.lines}>
-          {proofs.map((one) => (
-            <li key={one.label}>
+          {proofs.map((proof) => (
+            <li key={proof.label}>
               <div className={shared.wide}>
-                {one.label}
-                <div className="muted">{one.text}</div>
-                {one.records?.map((other) => (
+                {proof.label}
+                <div className="muted">{proof.text}</div>
+                {proof.records?.map((other) => (
                   <div key={other.id}>
                     <Numbered record={other} />
                   </div>
                 ))}
               </div>
-              <Lit is={one.light} />
+              <Lit is={proof.light} />
             </li>
           ))}
         </ul>

@@ -27,7 +27,7 @@ function KindLink({ of }: { of: string }) {
   );
 }
 
-function Entry({ entry, tier }: { entry: CoveredEntry; tier: string }) {
+function CoverageRow({ entry, tier }: { entry: CoveredEntry; tier: string }) {
   const t = useText();
   const { number, title, indicator, proof, controls, kinds, light } = entry;
   return (
@@ -41,12 +41,12 @@ function Entry({ entry, tier }: { entry: CoveredEntry; tier: string }) {
             <KindLink key={kind} of={kind} />
           ))}
         </div>
-        {controls.map(({ record, owner, level, aim, light: own }) => (
+        {controls.map(({ record, owner, level, aim, light: controlLight }) => (
           <div key={record.id} className={classes.serving}>
             <Numbered record={record} />
             <span>{owner}</span>
             <span>{t.governance.level(level || '–', aim || '–')}</span>
-            {own !== light && <Lit is={own} />}
+            {controlLight !== light && <Lit is={controlLight} />}
           </div>
         ))}
       </div>
@@ -62,12 +62,13 @@ function Entry({ entry, tier }: { entry: CoveredEntry; tier: string }) {
   );
 }
 
+/** Shows how each requirement of a framework, such as COBIT, is covered by controls and evidence. */
 export function CoverageScreen({ search, setSearch }: ScreenProps) {
   const t = useText();
   const language = useLanguage();
   const name = wordOf(search['framework']) || 'cobit';
   const query = useQuery({ ...governanceQueries.coverage(name, language), placeholderData: keepPreviousData });
-  const [typed, setTyped] = useState('');
+  const [filterText, setFilterText] = useState('');
   return (
     <AreaPage title={t.governance.coverage} ways={<Ways />}>
       <Loaded query={query}>
@@ -84,9 +85,9 @@ export function CoverageScreen({ search, setSearch }: ScreenProps) {
               />
               <TextInput
                 label={t.governance.narrow}
-                value={typed}
+                value={filterText}
                 onChange={(event) => {
-                  setTyped(event.currentTarget.value);
+                  setFilterText(event.currentTarget.value);
                 }}
               />
             </Group>
@@ -96,9 +97,11 @@ export function CoverageScreen({ search, setSearch }: ScreenProps) {
             </p>
             <ul className={shared.lines}>
               {entries
-                .filter(({ number, title }) => `${number} ${title}`.toLowerCase().includes(typed.trim().toLowerCase()))
+                .filter(({ number, title }) =>
+                  `${number} ${title}`.toLowerCase().includes(filterText.trim().toLowerCase()),
+                )
                 .map((entry) => (
-                  <Entry
+                  <CoverageRow
                     key={entry.number}
                     entry={entry}
                     tier={tiers.find(({ key }) => key === entry.tier)?.label ?? ''}

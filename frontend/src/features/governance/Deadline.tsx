@@ -7,16 +7,17 @@ import { fieldNamed } from '@/records/page/RecordPage';
 
 const hourMs = 3_600_000;
 
+/** Shows the deadline for reporting a data breach to the authority, and the hours left or whether it was met. */
 export function Deadline({ record }: SectionProps) {
   const t = useText();
   const language = useLanguage();
   const now = useNow();
-  const by = fieldNamed(record, 'report_by')?.value;
-  const told = fieldNamed(record, 'authority_told_at')?.value;
+  const deadline = fieldNamed(record, 'report_by')?.value;
+  const reportedAt = fieldNamed(record, 'authority_told_at')?.value;
   const status = fieldNamed(record, 'status')?.value;
-  if (typeof by !== 'string' || status === 'not_reportable') return null;
-  const reported = status === 'reported' && typeof told === 'string';
-  const hours = Math.floor((Date.parse(by) - (reported ? Date.parse(told) : now.getTime())) / hourMs);
+  if (typeof deadline !== 'string' || status === 'not_reportable') return null;
+  const reported = status === 'reported' && typeof reportedAt === 'string';
+  const hours = Math.floor((Date.parse(deadline) - (reported ? Date.parse(reportedAt) : now.getTime())) / hourMs);
   const [inTime, late] = reported
     ? [t.governance.toldInTime, t.governance.toldLate]
     : [t.governance.hoursLeft(hours), t.governance.hoursOver];
@@ -25,7 +26,7 @@ export function Deadline({ record }: SectionProps) {
       figures={[
         {
           label: t.fields.report_by,
-          value: exactTime(new Date(by), language),
+          value: exactTime(new Date(deadline), language),
           bad: hours < (reported ? 0 : 24),
           hint: hours < 0 ? late : inTime,
         },

@@ -3,15 +3,16 @@ import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 
-interface RemovingProps {
+interface ErasureStatusProps {
   may: boolean;
-  /** says what goes */
+  /** The confirmation text, which says what will be erased. */
   sentence: string;
   disabled: boolean;
   remove: () => void;
 }
 
-export function Removing({ may, sentence, disabled, remove }: RemovingProps) {
+/** A button that erases data after confirmation, or a notice if the user lacks the permission. */
+export function Removing({ may, sentence, disabled, remove }: ErasureStatusProps) {
   const t = useText();
   if (!may) return <span className="muted">{t.governance.mayNotRemove}</span>;
   return (
@@ -26,10 +27,10 @@ export function Removing({ may, sentence, disabled, remove }: RemovingProps) {
   );
 }
 
-/** Stays after a removal, and says whether it is in force. */
+/** Reports how many items were erased and whether the erasure has been committed. */
 export function Receipt({ removed }: { removed: number }) {
   const t = useText();
   const { data, isFetchedAfterMount } = useQuery({ ...queries.sync(), refetchOnMount: 'always' });
-  const agreed = data?.waiting === 0 && isFetchedAfterMount;
-  return <p role="status">{agreed ? t.governance.removedAgreed(removed) : t.governance.removed(removed)}</p>;
+  const committed = data?.waiting === 0 && isFetchedAfterMount;
+  return <p role="status">{committed ? t.governance.removedAgreed(removed) : t.governance.removed(removed)}</p>;
 }

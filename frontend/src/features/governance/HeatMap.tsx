@@ -19,8 +19,9 @@ import classes from './governance.module.css';
 import { Numbered } from './RecordLines';
 import { Ways } from './GovernanceNav';
 
-const keyOf = ({ likelihood, impact }: Exposure) => `${String(likelihood)}x${String(impact)}`;
+const cellKey = ({ likelihood, impact }: Exposure) => `${String(likelihood)}x${String(impact)}`;
 
+/** Shows the risks in a likelihood and impact matrix, as inherent or residual risk. Choosing a cell filters the list. */
 export function HeatMapScreen({ search, setSearch }: ScreenProps) {
   const t = useText();
   const language = useLanguage();
@@ -28,8 +29,9 @@ export function HeatMapScreen({ search, setSearch }: ScreenProps) {
   const query = useQuery(governanceQueries.heatMap());
   const when = wordOf(search['when']) === 'before' ? 'before' : 'now';
   const cell = wordOf(search['cell']);
-  const within = (key: string) => (query.data?.risks ?? []).filter((risk) => key === '' || keyOf(risk[when]) === key);
-  const part = usePart(within(cell), 30);
+  const risksInCell = (key: string) =>
+    (query.data?.risks ?? []).filter((risk) => key === '' || cellKey(risk[when]) === key);
+  const part = usePart(risksInCell(cell), 30);
   return (
     <AreaPage
       title={kind.many[language]}
@@ -74,29 +76,29 @@ export function HeatMapScreen({ search, setSearch }: ScreenProps) {
           <div className={classes.beside}>
             <div className={classes.map} role="group" aria-label={t.governance.heatMap}>
               <span className={classes.upward}>{t.fields.likelihood} →</span>
-              {cells.map((one) => (
-                <Fragment key={keyOf(one)}>
-                  {one.impact === 1 && <span>{one.likelihood}</span>}
+              {cells.map((matrixCell) => (
+                <Fragment key={cellKey(matrixCell)}>
+                  {matrixCell.impact === 1 && <span>{matrixCell.likelihood}</span>}
                   <button
                     type="button"
                     className={classes.band}
-                    data-band={one.band}
-                    aria-pressed={keyOf(one) === cell}
-                    disabled={within(keyOf(one)).length === 0}
+                    data-band={matrixCell.band}
+                    aria-pressed={cellKey(matrixCell) === cell}
+                    disabled={risksInCell(cellKey(matrixCell)).length === 0}
                     aria-label={[
                       t.fields.likelihood,
-                      one.likelihood,
+                      matrixCell.likelihood,
                       '×',
                       t.fields.risk_impact,
-                      one.impact,
-                      `(${t.governance.bands[one.band]}):`,
-                      within(keyOf(one)).length,
+                      matrixCell.impact,
+                      `(${t.governance.bands[matrixCell.band]}):`,
+                      risksInCell(cellKey(matrixCell)).length,
                     ].join(' ')}
                     onClick={() => {
-                      setSearch({ when, cell: keyOf(one) });
+                      setSearch({ when, cell: cellKey(matrixCell) });
                     }}
                   >
-                    {within(keyOf(one)).length || ''}
+                    {risksInCell(cellKey(matrixCell)).length || ''}
                   </button>
                 </Fragment>
               ))}

@@ -5,6 +5,7 @@ import type { SectionProps } from '@/records/feature';
 import { useKind } from '@/records/kinds';
 import { Adding } from './AddRecordButton';
 
+/** Links to the holders of an access right and offers to add one. */
 export function Holders({ record }: SectionProps) {
   const t = useText();
   const { list } = useKind('access');

@@ -13,6 +13,7 @@ import { Section } from '@/ui/page';
 import { MorePart, usePart } from '@/ui/ShowMore';
 import classes from './governance.module.css';
 
+/** Shows the published versions of a policy and who has confirmed reading it, and offers to confirm or publish. */
 export function Policy({ record }: SectionProps) {
   const t = useText();
   const language = useLanguage();
@@ -20,15 +21,15 @@ export function Policy({ record }: SectionProps) {
   const policy = useQuery(governanceQueries.policy(record.id)).data;
   const part = usePart(policy?.readers ?? [], 50);
   if (policy === undefined) return null;
-  const [inForce, ...earlier] = policy.versions;
-  const named = ({ number, at, by }: PolicyVersion) =>
+  const [current, ...earlier] = policy.versions;
+  const versionLabel = ({ number, at, by }: PolicyVersion) =>
     [t.governance.version(number), dayText(new Date(at), language), by].join(' · ');
   return (
-    <Section title={t.governance.inForce} hint={inForce && named(inForce)}>
-      {inForce === undefined ? <p className="muted">{t.governance.unpublished}</p> : <Html html={inForce.html} />}
+    <Section title={t.governance.inForce} hint={current && versionLabel(current)}>
+      {current === undefined ? <p className="muted">{t.governance.unpublished}</p> : <Html html={current.html} />}
       <Group my="sm">
-        {inForce !== undefined && !policy.read && (
-          <Button onClick={() => void governanceApi.confirm(record.id, inForce.id).catch(toastError)}>
+        {current !== undefined && !policy.read && (
+          <Button onClick={() => void governanceApi.confirm(record.id, current.id).catch(toastError)}>
             {t.governance.confirm}
           </Button>
         )}
@@ -38,7 +39,7 @@ export function Policy({ record }: SectionProps) {
           </Button>
         )}
       </Group>
-      {inForce !== undefined && (
+      {current !== undefined && (
         <details className={classes.folded}>
           <summary>{t.governance.readBy(policy.readers.filter(({ at }) => at !== undefined).length, part.all)}</summary>
           <ul className={shared.lines}>
@@ -52,10 +53,10 @@ export function Policy({ record }: SectionProps) {
           <MorePart part={part} />
         </details>
       )}
-      {earlier.map((one) => (
-        <details key={one.id} className={classes.folded}>
-          <summary>{named(one)}</summary>
-          <Html html={one.html} />
+      {earlier.map((version) => (
+        <details key={version.id} className={classes.folded}>
+          <summary>{versionLabel(version)}</summary>
+          <Html html={version.html} />
         </details>
       ))}
     </Section>

@@ -21,10 +21,10 @@ import { Numbered } from './RecordLines';
 import { Receipt, Removing } from './ErasureStatus';
 import { Ways } from './GovernanceNav';
 
-type Place = PersonalPlace;
+type Occurrence = PersonalPlace;
 
-/** What stands in a place. A file can be saved, to be looked at before it goes. */
-function Passage({ place: { record, field, item, text } }: { place: Place }) {
+/** Shows the text of an occurrence. An attachment can be saved, so that it can be checked before it is erased. */
+function OccurrenceText({ place: { record, field, item, text } }: { place: Occurrence }) {
   const t = useText();
   if (field !== 'attachments' || item === undefined) return text;
   const save = () => {
@@ -37,19 +37,20 @@ function Passage({ place: { record, field, item, text } }: { place: Place }) {
   );
 }
 
-function Places({ found, onRemoved }: { found: PersonalData; onRemoved: (count: number) => void }) {
+/** Lists the occurrences of a person's data and erases the selected ones. */
+function OccurrenceList({ found, onRemoved }: { found: PersonalData; onRemoved: (count: number) => void }) {
   const t = useText();
-  const [marked, setMarked] = useState<readonly Place[]>([]);
+  const [selected, setSelected] = useState<readonly Occurrence[]>([]);
   const part = usePart(found.places, 50);
   const removable = found.places.filter((place) => place.removable);
-  // A picture on somebody else's record is marked by who has looked at it.
+  // "Select all" skips unreadable files, such as pictures on other people's records. The user must check and select those.
   const certain = removable.filter((place) => place.how !== 'unread');
-  // Their own record goes last: after a failure halfway, it still says what to look for.
+  // The person's own record is erased last, so that it still holds the search terms if the erasure fails halfway.
   const { mutate: remove, isPending } = useMutation({
     mutationFn: () =>
       governanceApi.erase(
         removable
-          .filter((place) => marked.includes(place))
+          .filter((place) => selected.includes(place))
           .reverse()
           .map(({ record, field, item = '', how }) => ({ record: record.id, field, item, former: how === 'former' })),
         t.governance.why,
@@ -68,15 +69,15 @@ function Places({ found, onRemoved }: { found: PersonalData; onRemoved: (count: 
       <Group mb="sm" display={removable.length === 0 ? 'none' : 'flex'}>
         <Checkbox
           label={t.governance.markAll}
-          checked={certain.length > 0 && certain.every((place) => marked.includes(place))}
+          checked={certain.length > 0 && certain.every((place) => selected.includes(place))}
           onChange={(event) => {
-            setMarked(event.currentTarget.checked ? certain : []);
+            setSelected(event.currentTarget.checked ? certain : []);
           }}
         />
         <Removing
           may={found.mayRemove}
-          sentence={t.governance.removeAsk(marked.length)}
-          disabled={marked.length === 0 || isPending}
+          sentence={t.governance.removeAsk(selected.length)}
+          disabled={selected.length === 0 || isPending}
           remove={() => {
             remove();
           }}
@@ -88,15 +89,18 @@ function Places({ found, onRemoved }: { found: PersonalData; onRemoved: (count: 
             <Checkbox
               aria-label={`${place.record.title}: ${fieldLabel(t, place.field, place.label)}`}
               disabled={!place.removable}
-              checked={marked.includes(place)}
+              checked={selected.includes(place)}
               onChange={(event) => {
-                setMarked(event.currentTarget.checked ? [...marked, place] : marked.filter((other) => other !== place));
+                setSelected(
+                  event.currentTarget.checked ? [...selected, place] : selected.filter((other) => other !== place),
+                );
               }}
             />
             <div className={shared.wide}>
               <Numbered record={place.record} />
               <div className={classes.passage}>
-                <span className="muted">{fieldLabel(t, place.field, place.label)}:</span> <Passage place={place} />
+                <span className="muted">{fieldLabel(t, place.field, place.label)}:</span>{' '}
+                <OccurrenceText place={place} />
               </div>
             </div>
             <span className="muted">
@@ -111,6 +115,7 @@ function Places({ found, onRemoved }: { found: PersonalData; onRemoved: (count: 
   );
 }
 
+/** Finds a person's data for a subject access export or for erasure. */
 export function PrivacyScreen({ search, setSearch }: ScreenProps) {
   const t = useText();
   const language = useLanguage();
@@ -118,14 +123,17 @@ export function PrivacyScreen({ search, setSearch }: ScreenProps) {
   const name = useQuery({ ...queries.basicRecord(person), enabled: person !== '' }).data?.title;
   const [typed, setTyped] = useState('');
   const [removed, setRemoved] = useState<number>();
-  const also = typed.split(';').filter((one) => one.trim() !== '');
+  const extraTerms = typed.split(';').filter((term) => term.trim() !== '');
   const {
     data: found,
     mutate,
     reset,
     isPending,
-  } = useMutation({ mutationFn: () => governanceApi.findPersonalData(person, also, language), onError: toastError });
-  const ready = person !== '' || also.length > 0;
+  } = useMutation({
+    mutationFn: () => governanceApi.findPersonalData(person, extraTerms, language),
+    onError: toastError,
+  });
+  const ready = person !== '' || extraTerms.length > 0;
   const find = () => {
     setRemoved(undefined);
     mutate();
@@ -175,7 +183,12 @@ export function PrivacyScreen({ search, setSearch }: ScreenProps) {
           <Button
             variant="default"
             onClick={() =>
-              void savePaper(t, name ?? t.governance.person, governanceFiles.person(person, also, language), 'html')
+              void savePaper(
+                t,
+                name ?? t.governance.person,
+                governanceFiles.person(person, extraTerms, language),
+                'html',
+              )
             }
           >
             {t.governance.giveOut}
@@ -193,7 +206,7 @@ export function PrivacyScreen({ search, setSearch }: ScreenProps) {
         </div>
       )}
       {found !== undefined && (
-        <Places
+        <OccurrenceList
           found={found}
           onRemoved={(count) => {
             setRemoved(count);

@@ -20,12 +20,12 @@ export function RecordLines({ records }: { records: readonly Linked[] }) {
   return (
     <>
       <ul className={shared.lines}>
-        {part.shown.map((one) => (
-          <li key={one.id}>
+        {part.shown.map((record) => (
+          <li key={record.id}>
             <div className={shared.wide}>
-              <Numbered record={one} />
+              <Numbered record={record} />
             </div>
-            <span className="muted">{t.common.word(one.statusLabel ?? '')}</span>
+            <span className="muted">{t.common.word(record.statusLabel ?? '')}</span>
           </li>
         ))}
       </ul>

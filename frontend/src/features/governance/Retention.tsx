@@ -12,29 +12,29 @@ import { RecordLines } from './RecordLines';
 import { Receipt, Removing } from './ErasureStatus';
 import { inRounds } from './retentionRuns';
 
-/** What was confirmed holds for the rule as it was: another kind or other months end the removal. */
+/** Runs a retention rule. A confirmation applies only to the rule as it was, so editing its kind or period stops the erasure. */
 export function Retention({ record }: SectionProps) {
-  const says = ['retained_list', 'retained_months'].map((name) => fieldNamed(record, name)?.value);
-  return <Run key={JSON.stringify([record.id, says])} rule={record.id} />;
+  const ruleValues = ['retained_list', 'retained_months'].map((name) => fieldNamed(record, name)?.value);
+  return <RetentionRun key={JSON.stringify([record.id, ruleValues])} rule={record.id} />;
 }
 
-function Run({ rule }: { rule: string }) {
+function RetentionRun({ rule }: { rule: string }) {
   const t = useText();
   const language = useLanguage();
   const [run, setRun] = useState<DryRun>();
   const [removed, setRemoved] = useState(0);
-  const stopping = useRef<AbortController>(null);
-  const stop = () => stopping.current?.abort();
-  useEffect(() => () => stopping.current?.abort(), []);
-  const trying = useMutation({ mutationFn: governanceApi.dryRunRetentionRule, onSuccess: setRun, onError: toastError });
-  const removing = useMutation({
+  const abortRef = useRef<AbortController>(null);
+  const stop = () => abortRef.current?.abort();
+  useEffect(() => () => abortRef.current?.abort(), []);
+  const dryRun = useMutation({ mutationFn: governanceApi.dryRunRetentionRule, onSuccess: setRun, onError: toastError });
+  const erasure = useMutation({
     mutationFn: (first: DryRun) => {
-      stopping.current = new AbortController();
-      const onRound = (more: number, left: DryRun) => {
-        setRemoved((before) => before + more);
-        setRun(left);
+      abortRef.current = new AbortController();
+      const onRound = (erasedCount: number, remaining: DryRun) => {
+        setRemoved((before) => before + erasedCount);
+        setRun(remaining);
       };
-      return inRounds({ rule, language, first, signal: stopping.current.signal, onRound });
+      return inRounds({ rule, language, first, signal: abortRef.current.signal, onRound });
     },
     onError: toastError,
   });
@@ -43,25 +43,25 @@ function Run({ rule }: { rule: string }) {
       <Group mb="sm">
         <Button
           variant="default"
-          loading={trying.isPending}
-          disabled={removing.isPending}
+          loading={dryRun.isPending}
+          disabled={erasure.isPending}
           onClick={() => {
-            trying.mutate(rule);
+            dryRun.mutate(rule);
           }}
         >
           {t.governance.dryRun}
         </Button>
-        {run !== undefined && !removing.isPending && (
+        {run !== undefined && !erasure.isPending && (
           <Removing
             may={run.mayRemove}
             sentence={t.governance.removeAllAsk(run.total)}
             disabled={run.total === 0}
             remove={() => {
-              removing.mutate(run);
+              erasure.mutate(run);
             }}
           />
         )}
-        {removing.isPending && (
+        {erasure.isPending && (
           <>
             <Button variant="default" onClick={stop}>
               {t.governance.stop}

@@ -16,28 +16,29 @@ import classes from './governance.module.css';
 type Answer = ReviewAnswer;
 const answers = ['keep', 'change', 'take_away'] as const;
 
+/** Lets reviewers keep, change or revoke each access in an access review. The keys 1 to 3 answer the next open line. */
 export function Review({ record }: SectionProps) {
   const t = useText();
-  const known = useQuery(governanceQueries.review(record.id)).data?.lines ?? [];
-  // Keys come faster than answers are read back, and each must hit the next line.
-  const [given, setGiven] = useState<Record<string, Answer['answer'] | undefined>>({});
+  const savedLines = useQuery(governanceQueries.review(record.id)).data?.lines ?? [];
+  // Answers are applied locally at once, because keys can be pressed faster than the saved answers are read back.
+  const [localAnswers, setLocalAnswers] = useState<Record<string, Answer['answer'] | undefined>>({});
   const { mutate } = useMutation({
     scope: { id: record.id },
     mutationFn: (answer: Answer) => governanceApi.answer(record.id, answer),
     onError: (error, { access }) => {
-      setGiven((all) => ({ ...all, [access]: undefined }));
+      setLocalAnswers((all) => ({ ...all, [access]: undefined }));
       toastError(error);
     },
   });
-  const give = (answer: Answer) => {
-    setGiven((all) => ({ ...all, [answer.access]: answer.answer }));
+  const submitAnswer = (answer: Answer) => {
+    setLocalAnswers((all) => ({ ...all, [answer.access]: answer.answer }));
     mutate(answer);
   };
-  const lines = known.map((line) => ({ ...line, answer: given[line.record.id] ?? line.answer }));
-  const at = lines.findIndex(({ may, answer }) => may && answer === undefined);
-  const next = lines[at]?.record.id;
+  const lines = savedLines.map((line) => ({ ...line, answer: localAnswers[line.record.id] ?? line.answer }));
+  const nextIndex = lines.findIndex(({ may, answer }) => may && answer === undefined);
+  const next = lines[nextIndex]?.record.id;
   const part = usePart(lines, 50);
-  const shown = lines.filter((_, i) => i < part.shown.length || Math.abs(i - at) < 5);
+  const shown = lines.filter((_, i) => i < part.shown.length || Math.abs(i - nextIndex) < 5);
   const current = useRef<HTMLLIElement>(null);
   useEffect(() => {
     current.current?.scrollIntoView({ block: 'nearest' });
@@ -50,7 +51,7 @@ export function Review({ record }: SectionProps) {
           label: t.governance.answers[answer],
           group: 'list',
           run: () => {
-            give({ access: next, answer });
+            submitAnswer({ access: next, answer });
           },
         })),
   );
@@ -83,7 +84,7 @@ export function Review({ record }: SectionProps) {
                     if (event.key === 'Enter') event.currentTarget.blur();
                   }}
                   onBlur={({ currentTarget: { value } }) => {
-                    if (value !== note) give({ access: access.id, answer, note: value });
+                    if (value !== note) submitAnswer({ access: access.id, answer, note: value });
                   }}
                 />
               ) : (
@@ -92,12 +93,12 @@ export function Review({ record }: SectionProps) {
             </div>
             {may ? (
               <Button.Group aria-label={access.title}>
-                {answers.map((one, i) => (
+                {answers.map((option, i) => (
                   <Button
-                    key={one}
+                    key={option}
                     size="xs"
-                    variant={one === answer ? 'filled' : 'default'}
-                    aria-pressed={one === answer}
+                    variant={option === answer ? 'filled' : 'default'}
+                    aria-pressed={option === answer}
                     rightSection={
                       access.id === next && (
                         <Kbd aria-hidden size="xs">
@@ -106,10 +107,10 @@ export function Review({ record }: SectionProps) {
                       )
                     }
                     onClick={() => {
-                      give({ access: access.id, answer: one });
+                      submitAnswer({ access: access.id, answer: option });
                     }}
                   >
-                    {t.governance.answers[one]}
+                    {t.governance.answers[option]}
                   </Button>
                 ))}
               </Button.Group>

@@ -3,33 +3,33 @@ import type { DryRun } from '@/bridge/api.gen';
 import { governanceApi } from '@/bridge/governance';
 import type { Language } from '@/lib/i18n';
 
-interface Rounds {
+interface RetentionRunOptions {
   rule: string;
   language: Language;
-  /** what the person has seen and confirmed */
+  /** The dry run that the user saw and confirmed. */
   first: DryRun;
   signal: AbortSignal;
   onRound: (removed: number, left: DryRun) => void;
 }
 
-const lookMs = 500;
+const pollMs = 500;
 
-async function untilAgreed(signal: AbortSignal): Promise<void> {
-  while (!signal.aborted && (await api.sync()).waiting > 0) await new Promise((resume) => setTimeout(resume, lookMs));
+async function waitUntilCommitted(signal: AbortSignal): Promise<void> {
+  while (!signal.aborted && (await api.sync()).waiting > 0) await new Promise((resume) => setTimeout(resume, pollMs));
 }
 
 /**
- * Carries a retention rule out, a run at a time. Each is agreed before the next, as this device's other work would wait behind all of them.
- * It never takes more records than the first dry run counted, and ends where a run gets nowhere.
+ * Applies a retention rule in batches. Each batch is committed before the next starts, because this device's other edits would otherwise
+ * queue behind all of them. It never erases more records than the first dry run counted, and it stops when a batch makes no progress.
  */
-export async function inRounds({ rule, language, first, signal, onRound }: Rounds): Promise<void> {
-  for (let run = first, allowed = first.total; !signal.aborted && allowed > 0 && run.total > 0;) {
-    const records = run.records.slice(0, allowed).map(({ id }) => id);
+export async function inRounds({ rule, language, first, signal, onRound }: RetentionRunOptions): Promise<void> {
+  for (let run = first, budget = first.total; !signal.aborted && budget > 0 && run.total > 0;) {
+    const records = run.records.slice(0, budget).map(({ id }) => id);
     const { removed } = await governanceApi.runRetentionRule(rule, records, language);
-    await untilAgreed(signal);
-    const left = await governanceApi.dryRunRetentionRule(rule);
-    onRound(removed, left);
-    allowed = left.total < run.total ? allowed - records.length : 0;
-    run = left;
+    await waitUntilCommitted(signal);
+    const remaining = await governanceApi.dryRunRetentionRule(rule);
+    onRound(removed, remaining);
+    budget = remaining.total < run.total ? budget - records.length : 0;
+    run = remaining;
   }
 }

@@ -2,27 +2,27 @@ import { useText } from '@/state/language';
 import type { Gathered } from './nodeGroups';
 import type { Plan } from './layout';
 
-const colourOf = (circle: boolean) => (circle ? 'var(--hf-risk)' : 'var(--hf-lineStrong)');
-const headOf = (circle: boolean) => (circle ? 'impact-circle' : 'impact-arrow');
+const edgeColour = (isCycle: boolean) => (isCycle ? 'var(--hf-risk)' : 'var(--hf-lineStrong)');
+const arrowheadId = (isCycle: boolean) => (isCycle ? 'impact-circle' : 'impact-arrow');
 
-/** The relations of the picture. Each reads along its arrow: "server hosts machine". */
+/** Draws the edges of the dependency map. Each label reads in the direction of its arrow: "server hosts machine". */
 export function Arrows({ lines, plan }: { lines: Gathered['lines']; plan: Plan }) {
   const t = useText();
   const meanings: Record<string, string> = t.links.meanings;
   return (
     <>
       <defs>
-        {[false, true].map((circle) => (
+        {[false, true].map((isCycle) => (
           <marker
-            key={headOf(circle)}
-            id={headOf(circle)}
+            key={arrowheadId(isCycle)}
+            id={arrowheadId(isCycle)}
             markerUnits="userSpaceOnUse"
             markerWidth={8}
             markerHeight={8}
             refX={8}
             refY={4}
           >
-            <path d="M 0 0 L 8 4 L 0 8 Z" fill={colourOf(circle)} />
+            <path d="M 0 0 L 8 4 L 0 8 Z" fill={edgeColour(isCycle)} />
           </marker>
         ))}
       </defs>
@@ -31,9 +31,9 @@ export function Arrows({ lines, plan }: { lines: Gathered['lines']; plan: Plan }
           key={`${line.from}>${line.to}`}
           d={plan.paths[i]}
           fill="none"
-          stroke={colourOf(line.circle)}
+          stroke={edgeColour(line.circle)}
           strokeWidth={1.25}
-          markerEnd={`url(#${headOf(line.circle)})`}
+          markerEnd={`url(#${arrowheadId(line.circle)})`}
           {...(line.loose ? { strokeDasharray: '4 4' } : {})}
         />
       ))}

@@ -12,38 +12,38 @@ import { gathered, type Shown } from './nodeGroups';
 import classes from './impact.module.css';
 import { laidOut, turn } from './layout';
 
-/** What can be read at once. */
-const boxesMax = 60;
+/** The number of boxes beyond which the graph is no longer readable. */
+const maxBoxes = 60;
 const sizes = { boxWidth: 208, gap: 104, between: 12 };
 const [boxHeight, lineHeight, edgeRoom] = [48, 18, 48];
-/** How wide the texts in a box may be; bold letters take more than is reckoned. */
-const [nameMax, wordsMax, workMax] = [176, 170, 184];
-/** How small it may become to fit beside the sidebar; beyond that it scrolls. */
-const smallest = 0.85;
+/** The maximum text widths in a box, in pixels. They allow for bold text being wider than estimated. */
+const [maxTitleWidth, maxSubtitleWidth, maxWorkWidth] = [176, 170, 184];
+/** The smallest scale at which the graph is drawn to fit beside the sidebar. Below that it scrolls. */
+const minScale = 0.85;
 
 const heightOf = ({ nodes: [node], hidden }: Shown) =>
   boxHeight + (node.workCount > 0 ? lineHeight : 0) + (hidden > 0 ? lineHeight : 0);
 
-interface ImpactPictureProps {
+interface ImpactGraphProps {
   graph: ImpactView;
   label: string;
-  /** crowds of alike records that are shown one by one */
+  /** The ids of the groups of similar records that the user has expanded. */
   opened: ReadonlySet<string>;
   open: (crowd: string) => void;
   drawing: Ref<SVGSVGElement>;
 }
 
-/** The graph as a drawing. Its colours stand in it by name, so that it can be saved in those of paper. */
-export function ImpactPicture({ graph, label, opened, open, drawing }: ImpactPictureProps) {
+/** Draws the dependency map as SVG. Colours are CSS variables, so that the export can replace them with print colours. */
+export function ImpactPicture({ graph, label, opened, open, drawing }: ImpactGraphProps) {
   const { boxes, lines, plan } = useMemo(() => {
-    const { boxes, lines } = gathered(graph, boxesMax, opened);
-    const firm = new Map(boxes.map((box) => [box.id, !box.nodes[0].loose]));
+    const { boxes, lines } = gathered(graph, maxBoxes, opened);
+    const isFirmById = new Map(boxes.map((box) => [box.id, !box.nodes[0].loose]));
     const plan = laidOut(
       boxes.map((box) => ({ id: box.id, height: heightOf(box) })),
       lines.map((line) => ({
         from: line.from,
         to: line.to,
-        free: line.circle || (line.loose && firm.get(line.to) === true),
+        free: line.circle || (line.loose && isFirmById.get(line.to) === true),
       })),
       sizes,
     );
@@ -58,7 +58,7 @@ export function ImpactPicture({ graph, label, opened, open, drawing }: ImpactPic
       aria-label={label}
       className={classes.picture}
       width={width}
-      style={{ minWidth: width * smallest }}
+      style={{ minWidth: width * minScale }}
       viewBox={`${String(-turn - 2)} -2 ${String(width)} ${String(plan.height + 4)}`}
       fontFamily={fontText}
       fontSize={13}
@@ -73,14 +73,14 @@ export function ImpactPicture({ graph, label, opened, open, drawing }: ImpactPic
             opacity={box.nodes[0].loose ? 0.85 : 1}
           >
             {box.nodes.length > 1 ? (
-              <Crowd
+              <GroupBox
                 box={box}
                 open={() => {
                   open(box.id);
                 }}
               />
             ) : (
-              <One box={box} />
+              <RecordBox box={box} />
             )}
           </g>
         );
@@ -89,7 +89,7 @@ export function ImpactPicture({ graph, label, opened, open, drawing }: ImpactPic
   );
 }
 
-function Frame({ node, height }: { node: ImpactNode; height: number }) {
+function BoxFrame({ node, height }: { node: ImpactNode; height: number }) {
   const stroke =
     node.workCount > 0
       ? `var(--hf-${toneOfWork(node)})`
@@ -109,7 +109,7 @@ function Frame({ node, height }: { node: ImpactNode; height: number }) {
   );
 }
 
-/** What people call the sort of a record: the class of an asset, else its kind. */
+/** Returns a function that names a node's type: its asset class, or else its kind. */
 export function useSort(): (node: ImpactNode) => string {
   const t = useText();
   const language = useLanguage();
@@ -123,35 +123,35 @@ export function useSort(): (node: ImpactNode) => string {
   };
 }
 
-function Sort({ node }: { node: ImpactNode }) {
+function NodeTypeIcon({ node }: { node: ImpactNode }) {
   const { icon, kind } = node.record;
   return <Picture name={icon} kind={kind} x={10} y={26} size={14} color="var(--hf-muted)" stroke={1.75} />;
 }
 
-function One({ box }: { box: Shown }) {
+function RecordBox({ box }: { box: Shown }) {
   const t = useText();
-  const sort = useSort();
+  const typeLabel = useSort();
   const [node] = box.nodes;
   const [first] = node.work;
-  const words = [sort(node), numberOf(node.record)].filter((word) => word !== '').join(' · ');
-  const shown = fitted(words, wordsMax, 12) === words ? words : sort(node);
+  const fullSubtitle = [typeLabel(node), numberOf(node.record)].filter((word) => word !== '').join(' · ');
+  const subtitle = fitted(fullSubtitle, maxSubtitleWidth, 12) === fullSubtitle ? fullSubtitle : typeLabel(node);
   const more = node.workCount > 1 ? ` + ${String(node.workCount - 1)}` : '';
   return (
     <>
       <RecordLink record={node.record} className={classes.box ?? ''}>
-        <title>{[node.record.title, words, node.loose ? t.impact.loose : ''].filter(Boolean).join('\n')}</title>
-        <Frame node={node} height={heightOf(box)} />
+        <title>{[node.record.title, fullSubtitle, node.loose ? t.impact.loose : ''].filter(Boolean).join('\n')}</title>
+        <BoxFrame node={node} height={heightOf(box)} />
         <text x={10} y={18} fill="var(--hf-text)" fontWeight={600}>
-          {fitted(node.record.title, nameMax)}
+          {fitted(node.record.title, maxTitleWidth)}
         </text>
-        <Sort node={node} />
+        <NodeTypeIcon node={node} />
         <text x={30} y={37} fill="var(--hf-muted)" fontSize={12}>
-          {fitted(shown, wordsMax, 12)}
+          {fitted(subtitle, maxSubtitleWidth, 12)}
         </text>
       </RecordLink>
       {first !== undefined && (
         <RecordLink record={first} className={classes.box ?? ''}>
-          <title>{`${t.impact.openWork(node.workCount)}\n${node.work.map((one) => `${numberOf(one)} ${one.title}`).join('\n')}`}</title>
+          <title>{`${t.impact.openWork(node.workCount)}\n${node.work.map((ticket) => `${numberOf(ticket)} ${ticket.title}`).join('\n')}`}</title>
           <rect
             x={4}
             y={boxHeight - 3}
@@ -161,7 +161,7 @@ function One({ box }: { box: Shown }) {
             fill={`var(--hf-${toneOfWork(node)}Soft)`}
           />
           <text x={10} y={boxHeight + 10} fill={`var(--hf-${toneOfWork(node)})`} fontSize={12}>
-            {fitted(`${numberOf(first)}${more} ${first.title}`, workMax, 12)}
+            {fitted(`${numberOf(first)}${more} ${first.title}`, maxWorkWidth, 12)}
           </text>
         </RecordLink>
       )}
@@ -174,12 +174,12 @@ function One({ box }: { box: Shown }) {
   );
 }
 
-/** Several of one sort that hang on the same. A press shows each. */
-function Crowd({ box, open }: { box: Shown; open: () => void }) {
+/** A box for several records of one type with the same dependencies. Activating it shows them individually. */
+function GroupBox({ box, open }: { box: Shown; open: () => void }) {
   const t = useText();
-  const sort = useSort();
+  const typeLabel = useSort();
   const [node] = box.nodes;
-  const names = box.nodes.map((one) => one.record.title);
+  const names = box.nodes.map((member) => member.record.title);
   return (
     <g
       role="button"
@@ -194,13 +194,13 @@ function Crowd({ box, open }: { box: Shown; open: () => void }) {
       }}
     >
       <title>{t.impact.spread(box.nodes.length)}</title>
-      <Frame node={node} height={heightOf(box)} />
+      <BoxFrame node={node} height={heightOf(box)} />
       <text x={10} y={18} fill="var(--hf-text)" fontWeight={600}>
-        {fitted(t.impact.gathered(box.nodes.length, sort(node)), nameMax)}
+        {fitted(t.impact.gathered(box.nodes.length, typeLabel(node)), maxTitleWidth)}
       </text>
-      <Sort node={node} />
+      <NodeTypeIcon node={node} />
       <text x={30} y={37} fill="var(--hf-muted)" fontSize={12}>
-        {fitted(names.join(', '), wordsMax, 12)}
+        {fitted(names.join(', '), maxSubtitleWidth, 12)}
       </text>
     </g>
   );

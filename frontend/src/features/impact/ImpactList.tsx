@@ -8,59 +8,59 @@ import { IconRefreshAlert } from '@tabler/icons-react';
 import { useSort } from './ImpactGraph';
 import classes from './impact.module.css';
 
-interface Leaf {
+interface TreeNode {
   node: ImpactNode;
   as: string;
-  /** what stands elsewhere already is not told again */
+  /** Set if the record is already in the tree, through a cycle or further up. Its children are then not repeated. */
   again: 'circle' | 'above' | null;
-  below: Leaf[];
+  below: TreeNode[];
 }
 
-/** Below each record what was reached from it, each once. */
-export function treeOf(graph: ImpactView): Leaf[] {
+/** Converts the graph to a tree in which each record is expanded only once. */
+export function treeOf(graph: ImpactView): TreeNode[] {
   const nodes = new Map(graph.nodes.map((node) => [node.record.id, node]));
-  const told = new Set<string>();
-  const below = (id: string): Leaf[] => {
-    told.add(id);
+  const visited = new Set<string>();
+  const childrenOf = (id: string): TreeNode[] => {
+    visited.add(id);
     return graph.edges
       .filter((edge) => edge.from === id)
       .flatMap((edge) => {
         const node = nodes.get(edge.to);
         if (node === undefined) return [];
-        const again = edge.circle ? ('circle' as const) : told.has(edge.to) ? ('above' as const) : null;
-        return [{ node, as: edge.as, again, below: again === null ? below(edge.to) : [] }];
+        const again = edge.circle ? ('circle' as const) : visited.has(edge.to) ? ('above' as const) : null;
+        return [{ node, as: edge.as, again, below: again === null ? childrenOf(edge.to) : [] }];
       });
   };
   return graph.nodes
     .filter((node) => node.steps === 0)
-    .map((node) => ({ node, as: '', again: null, below: below(node.record.id) }));
+    .map((node) => ({ node, as: '', again: null, below: childrenOf(node.record.id) }));
 }
 
-/** The graph in words: for whoever does not see it, and for the keyboard. */
+/** Shows the dependency graph as nested lists, for screen readers and keyboard users. */
 export function ImpactList({ graph, label }: { graph: ImpactView; label: string }) {
   return (
     <div className={classes.list}>
-      <Leaves leaves={treeOf(graph)} label={label} />
+      <TreeList leaves={treeOf(graph)} label={label} />
     </div>
   );
 }
 
-function Leaves({ leaves, label }: { leaves: readonly Leaf[]; label?: string }) {
+function TreeList({ leaves, label }: { leaves: readonly TreeNode[]; label?: string }) {
   return (
     <ul {...(label === undefined ? {} : { 'aria-label': label })}>
       {leaves.map((leaf, i) => (
         <li key={`${leaf.node.record.id} ${String(i)}`}>
-          <Line leaf={leaf} />
-          {leaf.below.length > 0 && <Leaves leaves={leaf.below} />}
+          <TreeRow leaf={leaf} />
+          {leaf.below.length > 0 && <TreeList leaves={leaf.below} />}
         </li>
       ))}
     </ul>
   );
 }
 
-function Line({ leaf: { node, as, again } }: { leaf: Leaf }) {
+function TreeRow({ leaf: { node, as, again } }: { leaf: TreeNode }) {
   const t = useText();
-  const sort = useSort();
+  const typeLabel = useSort();
   const meanings = t.links.meanings as Record<string, string>;
   return (
     <div className={classes.leaf}>
@@ -68,7 +68,7 @@ function Line({ leaf: { node, as, again } }: { leaf: Leaf }) {
       <Picture name={node.record.icon} kind={node.record.kind} size={15} />
       <RecordLink record={node.record} />
       <span className="muted">
-        {sort(node)} · <span className="num">{numberOf(node.record)}</span>
+        {typeLabel(node)} · <span className="num">{numberOf(node.record)}</span>
       </span>
       {node.loose && <span className="faint">{t.impact.loose}</span>}
       {again === 'above' && <span className="faint">({t.impact.above})</span>}
@@ -76,9 +76,9 @@ function Line({ leaf: { node, as, again } }: { leaf: Leaf }) {
       {again === null && node.workCount > 0 && (
         <span className={classes.work}>
           <WorkMark node={node} />
-          {node.work.map((one) => (
-            <RecordLink key={one.id} record={one}>
-              {`${numberOf(one)} ${one.title}`.trim()}
+          {node.work.map((ticket) => (
+            <RecordLink key={ticket.id} record={ticket}>
+              {`${numberOf(ticket)} ${ticket.title}`.trim()}
             </RecordLink>
           ))}
         </span>

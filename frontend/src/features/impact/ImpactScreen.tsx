@@ -18,15 +18,15 @@ import classes from './impact.module.css';
 import { onPaper } from './svgExport';
 
 const depths = ['1', '2', '3', '5', '20'] as const;
-const usualDepth = '5';
+const defaultDepth = '5';
 
-/** What breaks if something fails, and what it needs: drawn, and as a list. */
+/** Shows what depends on a record, or what it depends on, as a graph or a list. */
 export function ImpactScreen({ params, search, setSearch }: ScreenProps) {
   const t = useText();
   const id = params['id'] ?? '';
   const direction = wordOf(search['show']) === 'needs' ? 'needs' : 'breaks';
-  const asked = wordOf(search['depth']);
-  const depth = depths.find((one) => one === asked) ?? usualDepth;
+  const requestedDepth = wordOf(search['depth']);
+  const depth = depths.find((option) => option === requestedDepth) ?? defaultDepth;
   const asList = wordOf(search['as']) === 'list';
   const query = useQuery(queries.impact(id, { direction, depth: Number(depth) }));
   const [opened, setOpened] = useState<ReadonlySet<string>>(new Set());
@@ -39,14 +39,14 @@ export function ImpactScreen({ params, search, setSearch }: ScreenProps) {
   const save = async () => {
     if (drawing.current === null) return;
     try {
-      const question = {
+      const saveOptions = {
         title: t.impact.save,
         name: `${name.replace(/[^\p{L}\p{N}]+/gu, '-')}.svg`,
         kind: t.impact.pictureFile,
         extensions: ['svg'],
       };
-      const where = await saveText(question, onPaper(drawing.current), 'image/svg+xml');
-      if (where !== null) toast({ tone: 'good', sentence: t.exchange.exported(where) });
+      const savedPath = await saveText(saveOptions, onPaper(drawing.current), 'image/svg+xml');
+      if (savedPath !== null) toast({ tone: 'good', sentence: t.exchange.exported(savedPath) });
     } catch (error) {
       toastError(error);
     }
@@ -104,7 +104,7 @@ export function ImpactScreen({ params, search, setSearch }: ScreenProps) {
             w={72}
             value={depth}
             allowDeselect={false}
-            data={depths.map((one) => ({ value: one, label: one === '20' ? t.impact.all : one }))}
+            data={depths.map((option) => ({ value: option, label: option === '20' ? t.impact.all : option }))}
             onChange={(next) => {
               if (next !== null) choose({ depth: next });
             }}
@@ -121,15 +121,15 @@ export function ImpactScreen({ params, search, setSearch }: ScreenProps) {
               {asList ? (
                 <ImpactList graph={graph} label={label} />
               ) : (
-                // Whoever moves by keyboard scrolls along with the links inside.
+                // No tab stop is needed: moving the focus through the links inside scrolls the graph.
                 <div className={classes.canvas}>
                   <ImpactPicture
                     graph={graph}
                     label={label}
                     drawing={drawing}
                     opened={opened}
-                    open={(crowd) => {
-                      setOpened(new Set([...opened, crowd]));
+                    open={(groupId) => {
+                      setOpened(new Set([...opened, groupId]));
                     }}
                   />
                 </div>
@@ -145,10 +145,10 @@ export function ImpactScreen({ params, search, setSearch }: ScreenProps) {
   );
 }
 
-/** How much it is, and who is hit. */
+/** Counts the records in the graph by kind, and the affected users. */
 function Summary({ graph }: { graph: ImpactView }) {
   const t = useText();
-  const given = graph.nodes.filter((node) => node.steps > 0).length;
+  const shownCount = graph.nodes.filter((node) => node.steps > 0).length;
   if (graph.total === 0) return <p>{graph.direction === 'needs' ? t.impact.nothingNeeded : t.impact.nothingBreaks}</p>;
   return (
     <p className={classes.summary}>
@@ -159,16 +159,16 @@ function Summary({ graph }: { graph: ImpactView }) {
       ))}
       {graph.direction === 'breaks' && graph.peopleCount > 0 && (
         <span>
-          {t.impact.people}: <b className="num">{graph.peopleCount}</b> <People graph={graph} />
+          {t.impact.people}: <b className="num">{graph.peopleCount}</b> <AffectedUsers graph={graph} />
         </span>
       )}
       {graph.further && <span className="muted">{t.impact.further}</span>}
-      {given < graph.total && <span className="muted">{t.impact.drawn(given, graph.total)}</span>}
+      {shownCount < graph.total && <span className="muted">{t.impact.drawn(shownCount, graph.total)}</span>}
     </p>
   );
 }
 
-function People({ graph: { people, peopleCount } }: { graph: ImpactView }) {
+function AffectedUsers({ graph: { people, peopleCount } }: { graph: ImpactView }) {
   const t = useText();
   return (
     <span className="muted">

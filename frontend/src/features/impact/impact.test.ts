@@ -28,7 +28,7 @@ const graphOf = (nodes: ImpactNode[], edges: ImpactView['edges']): ImpactView =>
   peopleCount: 0,
 });
 
-it('places what hangs on something right of it, and no box over another', () => {
+it('places dependants to the right, without overlapping boxes', () => {
   const ids = ['a', 'b', 'c', 'd', 'e', 'f'];
   const line = (from: string, to: string, free = false): Line => ({ from, to, free });
   const plan = laidOut(
@@ -47,15 +47,15 @@ it('places what hangs on something right of it, and no box over another', () => 
   const x = (id: string) => plan.places.get(id)?.x;
   expect(ids.map(x)).toEqual([0, 260, 260, 520, 520, 780]);
   const places = [...plan.places.values()];
-  for (const [i, one] of places.entries())
+  for (const [i, position] of places.entries())
     for (const other of places.slice(i + 1))
-      if (one.x === other.x) expect(Math.abs(one.y - other.y)).toBeGreaterThanOrEqual(44 + sizes.between);
+      if (position.x === other.x) expect(Math.abs(position.y - other.y)).toBeGreaterThanOrEqual(44 + sizes.between);
   expect(plan.width).toBe(980);
   expect(Math.max(...places.map((place) => place.y + 44))).toBeLessThanOrEqual(plan.height);
   expect(plan.paths.every((path) => path.startsWith('M ') && !path.includes('NaN'))).toBe(true);
 });
 
-it('ends in a circle that nobody marked', () => {
+it('terminates on an unmarked cycle', () => {
   const plan = laidOut(
     [
       { id: 'a', height: 44 },
@@ -70,7 +70,7 @@ it('ends in a circle that nobody marked', () => {
   expect(plan.places.size).toBe(2);
 });
 
-it('leads a circle back below the boxes', () => {
+it('routes the back edge of a cycle below the boxes', () => {
   const boxes = ['a', 'b'].map((id) => ({ id, height: 44 }));
   const plan = laidOut(
     boxes,
@@ -85,31 +85,31 @@ it('leads a circle back below the boxes', () => {
   expect(plan.height).toBeGreaterThan(66);
 });
 
-it('shows a graph whole as long as it can be read', () => {
+it('does not group a graph that is within the limit', () => {
   const graph = graphOf([node('root', 0), node('a', 1), node('b', 1), node('c', 1)], [edge('root', 'a')]);
   expect(gathered(graph, 60, new Set()).boxes).toHaveLength(4);
 });
 
-it('gathers those of one sort, but nobody that is being worked on', () => {
+it('groups similar records, except those with open work', () => {
   const many = Array.from({ length: 90 }, (_, i) => node(`n${String(i)}`, 1));
   const broken = node('broken', 1, { workCount: 1 });
   const nodes = [node('root', 0), ...many, broken];
   const graph = graphOf(
     nodes,
-    nodes.slice(1).map((one) => edge('root', one.record.id)),
+    nodes.slice(1).map((child) => edge('root', child.record.id)),
   );
   const { boxes, lines } = gathered(graph, 60, new Set());
   expect(boxes.map((box) => box.nodes.length)).toEqual([1, 90, 1]);
   expect(lines).toHaveLength(2);
-  const crowd = boxes[1]?.id ?? '';
-  expect(gathered(graph, 60, new Set([crowd])).boxes.length).toBeGreaterThan(60);
+  const groupId = boxes[1]?.id ?? '';
+  expect(gathered(graph, 60, new Set([groupId])).boxes.length).toBeGreaterThan(60);
 });
 
-it('counts what has no room on the box that it hangs on', () => {
+it('counts omitted records on the box that they depend on', () => {
   const chain = Array.from({ length: 100 }, (_, i) => node(`n${String(i)}`, i));
   const graph = graphOf(
     chain,
-    chain.slice(1).map((one, i) => edge(`n${String(i)}`, one.record.id)),
+    chain.slice(1).map((child, i) => edge(`n${String(i)}`, child.record.id)),
   );
   const { boxes } = gathered(graph, 60, new Set());
   expect(boxes).toHaveLength(60);

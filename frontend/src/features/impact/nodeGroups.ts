@@ -1,11 +1,11 @@
 import type { ImpactEdge, ImpactNode, ImpactView } from '@/bridge/api.gen';
 
-/** What the picture shows as one box. */
+/** One box in the dependency map. */
 export interface Shown {
   id: string;
-  /** one record, or several of one sort that hang on the same */
+  /** One record, or a group of records of one type with the same dependencies. */
   nodes: readonly [ImpactNode, ...ImpactNode[]];
-  /** how many more hang on it that have no box */
+  /** The number of dependants that were left out for lack of room. */
   hidden: number;
 }
 
@@ -14,53 +14,54 @@ export interface Gathered {
   lines: Pick<ImpactEdge, 'from' | 'to' | 'as' | 'label' | 'loose' | 'circle'>[];
 }
 
-/** From how many alike they are worth a box together. */
-const alikeMin = 3;
+/** The minimum number of similar records that form a group. */
+const minGroupSize = 3;
 
 /**
- * Makes a graph small enough to read. Where there are too many boxes, those of one sort that hang on the same, and on which nothing hangs, become one, the
- * largest crowds first; what is still too much is left out behind a count, the farthest first. Crowds that somebody opened stay apart.
+ * Reduces a graph to about `max` boxes. It first merges similar leaf nodes into groups, largest first, and then replaces the farthest
+ * remaining nodes with a count. Groups in `opened` stay expanded and raise the limit.
  */
 export function gathered(graph: ImpactView, max: number, opened: ReadonlySet<string>): Gathered {
-  const crowds = crowdsIn(graph).sort((a, b) => b.nodes.length - a.nodes.length);
-  const crowdOf = new Map<string, Shown>();
+  const groups = findGroups(graph).sort((a, b) => b.nodes.length - a.nodes.length);
+  const groupByNodeId = new Map<string, Shown>();
   let count = graph.nodes.length;
-  for (const crowd of crowds) {
-    if (count <= max || opened.has(crowd.id)) continue;
-    for (const node of crowd.nodes) crowdOf.set(node.record.id, crowd);
-    count -= crowd.nodes.length - 1;
+  for (const group of groups) {
+    if (count <= max || opened.has(group.id)) continue;
+    for (const node of group.nodes) groupByNodeId.set(node.record.id, group);
+    count -= group.nodes.length - 1;
   }
   const boxes: Shown[] = [];
   for (const node of graph.nodes) {
-    const crowd = crowdOf.get(node.record.id);
-    if (crowd === undefined) boxes.push({ id: node.record.id, nodes: [node], hidden: 0 });
-    else if (!boxes.includes(crowd)) boxes.push(crowd);
+    const group = groupByNodeId.get(node.record.id);
+    if (group === undefined) boxes.push({ id: node.record.id, nodes: [node], hidden: 0 });
+    else if (!boxes.includes(group)) boxes.push(group);
   }
-  const boxOf = (id: string) => crowdOf.get(id)?.id ?? id;
-  const room = crowds.reduce((sum, crowd) => sum + (opened.has(crowd.id) ? crowd.nodes.length : 0), max);
-  return cutAfter(boxes, room, boxOf, graph.edges);
+  const boxOf = (id: string) => groupByNodeId.get(id)?.id ?? id;
+  const limit = groups.reduce((sum, group) => sum + (opened.has(group.id) ? group.nodes.length : 0), max);
+  return truncateGraph(boxes, limit, boxOf, graph.edges);
 }
 
-/** Those of one sort that hang on the same, and on which nothing hangs. What is being worked on stands for itself. */
-function crowdsIn({ nodes, edges }: ImpactView): Shown[] {
-  const leading = new Set(edges.map((edge) => edge.from));
-  const above = new Map<string, string[]>();
-  for (const edge of edges) above.set(edge.to, [...(above.get(edge.to) ?? []), `${edge.from} ${edge.as}`]);
+/** Finds groups of leaf nodes with the same type and the same incoming edges. Nodes with open work are never grouped. */
+function findGroups({ nodes, edges }: ImpactView): Shown[] {
+  const nonLeaves = new Set(edges.map((edge) => edge.from));
+  const incoming = new Map<string, string[]>();
+  for (const edge of edges) incoming.set(edge.to, [...(incoming.get(edge.to) ?? []), `${edge.from} ${edge.as}`]);
   const alike = new Map<string, ImpactNode[]>();
   for (const node of nodes) {
     const { id, kind } = node.record;
-    if (node.steps === 0 || node.workCount > 0 || leading.has(id)) continue;
-    const key = [kind, node.class ?? '', ...(above.get(id) ?? []).sort()].join('|');
+    if (node.steps === 0 || node.workCount > 0 || nonLeaves.has(id)) continue;
+    const key = [kind, node.class ?? '', ...(incoming.get(id) ?? []).sort()].join('|');
     alike.set(key, [...(alike.get(key) ?? []), node]);
   }
   return [...alike.entries()].flatMap(([key, [first, ...others]]) =>
-    first === undefined || others.length + 1 < alikeMin
+    first === undefined || others.length + 1 < minGroupSize
       ? []
       : [{ id: key, nodes: [first, ...others] as const, hidden: 0 }],
   );
 }
 
-function cutAfter(
+/** Keeps the first `max` boxes and the lines between them, and counts each omitted record on a box that leads to it. */
+function truncateGraph(
   boxes: readonly Shown[],
   max: number,
   boxOf: (id: string) => string,
@@ -73,10 +74,10 @@ function cutAfter(
   const lines: Gathered['lines'] = [];
   for (const edge of edges) {
     const [from, to] = [boxOf(edge.from), boxOf(edge.to)];
-    const leads = byId.get(from);
-    if (leads === undefined) continue;
+    const source = byId.get(from);
+    if (source === undefined) continue;
     if (!byId.has(to)) {
-      if (!counted.has(edge.to)) leads.hidden += 1;
+      if (!counted.has(edge.to)) source.hidden += 1;
       counted.add(edge.to);
     } else if (!drawn.has(`${from}>${to}`)) {
       drawn.add(`${from}>${to}`);

@@ -1,6 +1,6 @@
 import { colors } from '@/ui/tokens';
 
-/** A drawing as a file, in the colours of paper: other programs know nothing of the interface's. */
+/** Serialises the graph as a standalone SVG file with the light theme's colours, because other programs do not know the CSS variables. */
 export function onPaper(drawing: SVGSVGElement): string {
   return new XMLSerializer()
     .serializeToString(drawing)

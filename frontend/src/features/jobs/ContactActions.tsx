@@ -7,23 +7,23 @@ import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import classes from './jobs.module.css';
 
-const mapAddress = 'https://www.openstreetmap.org/search?query=';
+const mapSearchUrl = 'https://www.openstreetmap.org/search?query=';
 
-/** The address of a job in one line, with the place in it first. */
+/** Formats a job's location and address on one line. */
 export const whereabouts = ({ place, address }: Pick<JobView, 'place' | 'address'>): string =>
   [place, address.replace(/\s*\n\s*/g, ', ')].filter(Boolean).join(' · ');
 
-/** Calls whoever waits, and shows on a map where that is: one touch each. */
-export function Reach({ job, short = false }: { job: JobView; /** only the signs */ short?: boolean }) {
+/** Buttons that call the job's contact and show its address on a map. */
+export function Reach({ job, short = false }: { job: JobView; /** Shows only the icons. */ short?: boolean }) {
   const t = useText();
   const { contact, address } = job;
   const phone = contact?.phone ?? '';
-  const inHere = (href: string) => (event: MouseEvent) => {
-    if (!inWindow()) return; // a browser follows the link
+  const openExternally = (href: string) => (event: MouseEvent) => {
+    if (!inWindow()) return; // A browser follows the link itself.
     event.preventDefault();
     openLink(href).catch(toastError);
   };
-  const ways = [
+  const actions = [
     ...(phone === ''
       ? []
       : [
@@ -38,14 +38,14 @@ export function Reach({ job, short = false }: { job: JobView; /** only the signs
       ? []
       : [
           {
-            href: mapAddress + encodeURIComponent(address.replace(/\s*\n\s*/g, ', ')),
+            href: mapSearchUrl + encodeURIComponent(address.replace(/\s*\n\s*/g, ', ')),
             label: t.visits.map(address.replace(/\s*\n\s*/g, ', ')),
             words: address.replace(/\s*\n\s*/g, ', '),
             icon: IconMapPin,
           },
         ]),
   ];
-  return ways.map(({ href, label, words, icon: Picture }) => (
+  return actions.map(({ href, label, words, icon: Picture }) => (
     <Button
       key={href}
       component="a"
@@ -54,7 +54,7 @@ export function Reach({ job, short = false }: { job: JobView; /** only the signs
       variant="default"
       className={(short ? classes.sign : classes.way) ?? ''}
       aria-label={label}
-      onClick={inHere(href)}
+      onClick={openExternally(href)}
       {...(short ? {} : { justify: 'flex-start', leftSection: <Picture size={20} stroke={1.5} aria-hidden /> })}
     >
       {short ? <Picture size={20} stroke={1.5} aria-hidden /> : words}

@@ -23,21 +23,21 @@ interface SignDialogProps {
   close: () => void;
 }
 
-/** What was done, for the customer to read and to sign below. */
+/** Shows the work done for the customer to read and sign. */
 export function SignDialog({ visits, opened, close }: SignDialogProps) {
   const t = useText();
   return (
     <Dialog opened={opened} onClose={close} title={t.visits.signTitle} size="lg" closeOnClickOutside={false}>
-      {opened && <Sheet visits={visits} close={close} />}
+      {opened && <SignatureForm visits={visits} close={close} />}
     </Dialog>
   );
 }
 
-function Sheet({ visits: now, close }: { visits: JobVisits; close: () => void }) {
+function SignatureForm({ visits: now, close }: { visits: JobVisits; close: () => void }) {
   const t = useText();
   const client = useQueryClient();
   const pad = useRef<Pad>(null);
-  // What arrives from a colleague while the customer reads is not what they sign.
+  // Takes a snapshot, so that a colleague's edit that arrives while the customer reads is not part of what they sign.
   const [visits] = useState(now);
   const [signer, setSigner] = useState(visits.job.contact?.name ?? '');
   const [busy, setBusy] = useState(false);
@@ -53,7 +53,7 @@ function Sheet({ visits: now, close }: { visits: JobVisits; close: () => void })
       close();
       return;
     }
-    const failed = uploads.get().find((one) => one.record === id && one.signature !== undefined);
+    const failed = uploads.get().find((upload) => upload.record === id && upload.signature !== undefined);
     if (failed !== undefined) {
       toastError(failed.error);
       cancelUpload(failed.item);
@@ -69,7 +69,7 @@ function Sheet({ visits: now, close }: { visits: JobVisits; close: () => void })
       }}
     >
       <b>{visits.job.title}</b>
-      <Signed visits={visits} />
+      <WorkSummary visits={visits} />
       <SignaturePad ref={pad} label={t.visits.signHere} />
       <span className="faint">{t.visits.signHint}</span>
       <TextInput
@@ -94,25 +94,25 @@ function Sheet({ visits: now, close }: { visits: JobVisits; close: () => void })
   );
 }
 
-function Signed({ visits }: { visits: JobVisits }) {
+function WorkSummary({ visits }: { visits: JobVisits }) {
   const language = useLanguage();
   const now = useNow();
-  const said = (at: string | null) => {
+  const formatTime = (at: string | null) => {
     const instant = parseInstant(at);
     return instant === null ? '–' : clockTime(instant, now, language);
   };
   return (
     <ul className={classes.times}>
-      {visits.visits.map((one) => (
-        <li key={one.id}>
+      {visits.visits.map((visit) => (
+        <li key={visit.id}>
           <div className={classes.line}>
-            <span className={classes.who}>{one.technician?.title}</span>
+            <span className={classes.who}>{visit.technician?.title}</span>
             <span className="num">
-              {said(one.arrived)} – {said(one.left)}
+              {formatTime(visit.arrived)} – {formatTime(visit.left)}
             </span>
-            <span>{minutesText(one.work)}</span>
+            <span>{minutesText(visit.work)}</span>
           </div>
-          {one.done !== '' && <p className={classes.resolution}>{one.done}</p>}
+          {visit.done !== '' && <p className={classes.resolution}>{visit.done}</p>}
         </li>
       ))}
       {visits.parts.map((part) => (
@@ -124,20 +124,20 @@ function Signed({ visits }: { visits: JobVisits }) {
   );
 }
 
-/** The signatures of a job, with a word where something was changed since. */
+/** Lists a job's signatures, with a warning on those whose work summary has changed since signing. */
 export function Signatures({ visits }: { visits: JobVisits }) {
   const t = useText();
-  // The picture comes after its entry, and one that is asked for too early stays broken.
+  // The image file arrives after its entry, and an image that is requested too early stays broken.
   const files = useQuery(queries.attachments(visits.job.id)).data?.attachments ?? [];
-  return visits.signatures.map((one) => (
-    <figure key={one.item} className={classes.signature}>
-      {files.some(({ item, state }) => item === one.item && state === 'here') && (
-        <img src={api.attachmentUrl(visits.job.id, one.item)} alt={t.visits.signedBy(one.signer)} />
+  return visits.signatures.map((signature) => (
+    <figure key={signature.item} className={classes.signature}>
+      {files.some(({ item, state }) => item === signature.item && state === 'here') && (
+        <img src={api.attachmentUrl(visits.job.id, signature.item)} alt={t.visits.signedBy(signature.signer)} />
       )}
       <figcaption className="muted">
-        {t.visits.signedBy(one.signer)} · <Ago at={one.at} />
+        {t.visits.signedBy(signature.signer)} · <Ago at={signature.at} />
       </figcaption>
-      {!one.holds && (
+      {!signature.holds && (
         <Alert variant="light" color="yellow" icon={<IconAlertTriangle size={18} stroke={1.5} />}>
           {t.visits.signedOld}
         </Alert>

@@ -14,7 +14,7 @@ import classes from './jobs.module.css';
 import { Reach, whereabouts } from './ContactActions';
 import { isLate, standing, whenText } from './jobTime';
 
-/** The jobs of a technician's day in the order of time and place, for a finger on a small window. */
+/** Lists a technician's jobs for today by time and location, laid out for a small touch screen. */
 export function DayScreen() {
   const t = useText();
   const query = useQuery(queries.jobs());
@@ -35,11 +35,11 @@ export function DayScreen() {
             {today.length === 0 ? (
               <Empty icon={IconCoffee} title={t.visits.nothing} hint={t.visits.nothingHint} />
             ) : (
-              <Jobs jobs={today} label={t.visits.today} />
+              <JobList jobs={today} label={t.visits.today} />
             )}
             {others.length > 0 && (
               <Section title={t.visits.others} hint={others.length}>
-                <Jobs jobs={others} label={t.visits.others} />
+                <JobList jobs={others} label={t.visits.others} />
               </Section>
             )}
           </>
@@ -49,23 +49,23 @@ export function DayScreen() {
   );
 }
 
-function Jobs({ jobs, label }: { jobs: readonly JobView[]; label: string }) {
+function JobList({ jobs, label }: { jobs: readonly JobView[]; label: string }) {
   return (
     <ol className={classes.jobs} aria-label={label}>
       {jobs.map((job) => (
-        <Line key={job.id} job={job} />
+        <JobRow key={job.id} job={job} />
       ))}
     </ol>
   );
 }
 
-function Line({ job }: { job: JobView }) {
+function JobRow({ job }: { job: JobView }) {
   const t = useText();
   const language = useLanguage();
   const now = useNow();
-  const stands = standing(t, job.visit, now, language);
+  const progress = standing(t, job.visit, now, language);
   return (
-    <li className={classes.job} data-running={stands !== '' && job.visit?.left === null}>
+    <li className={classes.job} data-running={progress !== '' && job.visit?.left === null}>
       <Link to={`/jobs/${job.id}`} className={classes.open ?? ''}>
         <span className={`${classes.when ?? ''} ${isLate(job, now) ? (classes.late ?? '') : ''}`}>
           {whenText(t, job, now, language)}
@@ -79,7 +79,7 @@ function Line({ job }: { job: JobView }) {
         <span className="faint num">
           {job.about === undefined ? numberOf(job) : `${numberOf(job.about)} ${job.about.title}`}
         </span>
-        {stands !== '' && <span className={classes.stands}>{stands}</span>}
+        {progress !== '' && <span className={classes.stands}>{progress}</span>}
       </Link>
       <span className={classes.signs}>
         <Reach job={job} short />

@@ -5,7 +5,7 @@ import { Section } from '@/ui/page';
 import { StateButtons } from '@/records/workflow/StateButtons';
 import classes from './jobs.module.css';
 
-/** Ends the job itself: what follows from its state, with what each step asks for. */
+/** Offers the workflow transitions of the job's ticket or task, so that the technician can complete it. */
 export function Finish({ record }: { record: RecordDetail }) {
   const t = useText();
   const edits = useRecordEdits(record.id);

@@ -28,17 +28,17 @@ import { Signatures, SignDialog } from './CustomerSignature';
 import { Times } from './VisitTimes';
 import { standing, whenText } from './jobTime';
 
-/** One job as a technician needs it on site: who and where, the device, and all that is noted on the way. */
+/** Shows a job for a technician on site: the contact, location and devices, and the times, parts, photos and signatures. */
 export function JobScreen({ id }: { id: string }) {
   const query = useQuery(queries.visits(id));
   return (
     <Loaded query={query} screen>
-      {(visits) => <Shown key={id} visits={visits} />}
+      {(visits) => <JobPage key={id} visits={visits} />}
     </Loaded>
   );
 }
 
-function Shown({ visits }: { visits: JobVisits }) {
+function JobPage({ visits }: { visits: JobVisits }) {
   const t = useText();
   const language = useLanguage();
   const now = useNow();
@@ -48,12 +48,12 @@ function Shown({ visits }: { visits: JobVisits }) {
   const detail = useQuery(queries.detail(job.id)).data;
   const back = () => void navigate({ to: '/jobs' });
   useShortcuts([{ keys: 'Escape', label: t.shortcuts.back, group: 'everywhere', run: back }]);
-  const take = useVisitStep({ id: job.id, title: job.title, site: detail?.site }, job.visit);
-  const atWork = isUnderWay(job.visit) && job.visit?.arrived !== null;
-  // Who signs signs for times that are over: an end that is noted later would be none that they saw.
+  const recordStep = useVisitStep({ id: job.id, title: job.title, site: detail?.site }, job.visit);
+  const isOnSite = isUnderWay(job.visit) && job.visit?.arrived !== null;
+  // Ends the visit first, because the customer must see the end time that they sign for.
   const sign = async () => {
-    if (atWork) await take('left_at');
-    // Asked for anew: what is on the screen may still lack the end.
+    if (isOnSite) await recordStep('left_at');
+    // Fetched again, because the cached data may not have the end time yet.
     setSigning(await api.visits(job.id));
   };
   const saveReport = () => {
@@ -81,7 +81,7 @@ function Shown({ visits }: { visits: JobVisits }) {
         <p className="muted">
           {[whenText(t, job, now, language), standing(t, job.visit, now, language)].filter(Boolean).join(' · ')}
         </p>
-        <Steps visits={visits} take={take} />
+        <VisitStepButtons visits={visits} take={recordStep} />
         <Section title={t.visits.contact}>
           <div className={classes.ways}>
             {job.contact !== null && <b>{job.contact.name}</b>}
@@ -101,8 +101,8 @@ function Shown({ visits }: { visits: JobVisits }) {
             </RecordLink>
           )}
         </p>
-        {visits.devices.map((one) => (
-          <Device key={one.device.id} one={one} />
+        {visits.devices.map((device) => (
+          <Device key={device.device.id} one={device} />
         ))}
         <Times visits={visits} />
         <OwnVisit visit={job.visit} />
@@ -118,7 +118,7 @@ function Shown({ visits }: { visits: JobVisits }) {
               sign().catch(toastError);
             }}
           >
-            {atWork ? t.visits.endAndSign : t.visits.sign}
+            {isOnSite ? t.visits.endAndSign : t.visits.sign}
           </Button>
           <Button
             size="md"
@@ -142,8 +142,8 @@ function Shown({ visits }: { visits: JobVisits }) {
   );
 }
 
-/** The one button that a technician touches on the way: start travel, arrived, done. */
-function Steps({ visits, take }: { visits: JobVisits; take: ReturnType<typeof useVisitStep> }) {
+/** The main button that records the next step of a visit: start travel, arrive or finish. */
+function VisitStepButtons({ visits, take }: { visits: JobVisits; take: ReturnType<typeof useVisitStep> }) {
   const t = useText();
   const { job } = visits;
   const next = nextStep(job.visit);
@@ -169,7 +169,7 @@ function Steps({ visits, take }: { visits: JobVisits; take: ReturnType<typeof us
   );
 }
 
-/** A device with what was wrong with it last time. */
+/** Shows a device with its previous ticket and that ticket's resolution. */
 function Device({ one }: { one: DeviceAtJob }) {
   const t = useText();
   return (

@@ -14,7 +14,7 @@ import { ParsedInput } from '@/ui/inputs/ParsedInput';
 import { Section } from '@/ui/page';
 import classes from './jobs.module.css';
 
-/** What this person did on the visit, and the parts that it took. */
+/** Edits the work notes and the parts used on the current user's visit. */
 export function OwnVisit({ visit }: { visit: VisitView | null }) {
   const t = useText();
   const { data } = useQuery({ ...queries.detail(visit?.id ?? ''), enabled: visit !== null });
@@ -24,14 +24,14 @@ export function OwnVisit({ visit }: { visit: VisitView | null }) {
         <p className="faint">{t.visits.beginFirst}</p>
       </Section>
     );
-  return data === undefined ? null : <Written record={data} />;
+  return data === undefined ? null : <VisitNotes record={data} />;
 }
 
-function Written({ record }: { record: RecordDetail }) {
+function VisitNotes({ record }: { record: RecordDetail }) {
   const t = useText();
   const edits = useRecordEdits(record.id);
-  const named = (name: string) => record.fields.find((field) => field.name === name);
-  const [done, parts] = [named('work_done'), named('parts')];
+  const findField = (name: string) => record.fields.find((field) => field.name === name);
+  const [done, parts] = [findField('work_done'), findField('parts')];
   return (
     <>
       {done !== undefined && (
@@ -44,19 +44,24 @@ function Written({ record }: { record: RecordDetail }) {
         />
       )}
       {parts !== undefined && (
-        <Parts visit={record.id} field={parts} taken={asList(named('from_stock')?.value ?? null)} save={edits.save} />
+        <Parts
+          visit={record.id}
+          field={parts}
+          taken={asList(findField('from_stock')?.value ?? null)}
+          save={edits.save}
+        />
       )}
     </>
   );
 }
 
-/** A supply as it is chosen: two stores may have the same. */
-const nameIn = ({ title, store }: SupplyView): string => (store === '' ? title : `${title} · ${store}`);
+/** Labels a supply with its store, because two stores may stock the same item. */
+const supplyLabel = ({ title, store }: SupplyView): string => (store === '' ? title : `${title} · ${store}`);
 
 interface PartsProps {
   visit: string;
   field: FieldView;
-  /** the supplies that some parts were taken from */
+  /** The ids of the supplies from which parts were booked. */
   taken: readonly string[];
   save: ReturnType<typeof useRecordEdits>['save'];
 }
@@ -74,7 +79,7 @@ function Parts({ visit, field, taken, save }: PartsProps) {
   const t = useText();
   const client = useQueryClient();
   const supplies = useQuery(queries.supplies()).data ?? [];
-  /** Takes a part out of the store, or puts it back. */
+  /** Books a part out of stock (negative amount) or back in. */
   const book = (supply: SupplyView, amount: number) => bookSupply(client, t, supply, { amount, for: visit });
   const [amount, setAmount] = useState<number | null>(onePiece);
   const language = useLanguage();
@@ -84,7 +89,9 @@ function Parts({ visit, field, taken, save }: PartsProps) {
     const part = name.trim();
     if (part === '' || amount === null) return;
     const count = amount / onePiece;
-    const supply = supplies.find((one) => nameIn(one) === part) ?? supplies.find((one) => one.title === part);
+    const supply =
+      supplies.find((candidate) => supplyLabel(candidate) === part) ??
+      supplies.find((candidate) => candidate.title === part);
     const added =
       supply !== undefined && Number.isInteger(count)
         ? book(supply, -count)
@@ -98,7 +105,7 @@ function Parts({ visit, field, taken, save }: PartsProps) {
   const parts = asList(field.value);
   const remove = (part: string) => {
     const [count = '', ...name] = part.split(' × ');
-    const supply = supplies.find((one) => taken.includes(one.id) && one.title === name.join(' × '));
+    const supply = supplies.find((candidate) => taken.includes(candidate.id) && candidate.title === name.join(' × '));
     return supply !== undefined && Number.isInteger(Number(count))
       ? book(supply, Number(count))
       : save('edit', [{ op: 'remove', field: field.name, value: part, seen: field.seen }]);
@@ -129,7 +136,7 @@ function Parts({ visit, field, taken, save }: PartsProps) {
         <Autocomplete
           size="md"
           label={t.visits.part}
-          data={[...new Set(supplies.map(nameIn))]}
+          data={[...new Set(supplies.map(supplyLabel))]}
           value={name}
           autoComplete="off"
           onChange={setName}

@@ -10,27 +10,29 @@ import { attachFile, uploads } from '@/state/uploads';
 import { Section } from '@/ui/page';
 import classes from './jobs.module.css';
 
-/** Photos from the camera or from files. They hang on the job, where everybody finds them. */
+/** Takes or uploads photos. They are attached to the job rather than the visit, so that everybody finds them. */
 export function Photos({ id }: { id: string }) {
   const t = useText();
   const client = useQueryClient();
   const picker = useRef<HTMLInputElement>(null);
   const { data } = useQuery(queries.attachments(id));
-  const photos = (data?.attachments ?? []).filter((one) => one.picture && one.signer === undefined);
-  const take = async (files: readonly File[]) => {
-    const taken = await Promise.all(files.map((file) => attachFile(client, id, file, file.name)));
-    const failed = uploads.get().find((one) => one.record === id && one.error !== null);
-    if (taken.includes(false) && failed !== undefined) toastError(failed.error);
+  const photos = (data?.attachments ?? []).filter(
+    (attachment) => attachment.picture && attachment.signer === undefined,
+  );
+  const attachPhotos = async (files: readonly File[]) => {
+    const attached = await Promise.all(files.map((file) => attachFile(client, id, file, file.name)));
+    const failed = uploads.get().find((upload) => upload.record === id && upload.error !== null);
+    if (attached.includes(false) && failed !== undefined) toastError(failed.error);
   };
   return (
     <Section title={t.visits.photos} hint={photos.length === 0 ? undefined : photos.length}>
       <ul className={classes.photos} aria-label={t.visits.photos}>
-        {photos.map((one) => (
-          <li key={one.item}>
-            {one.state === 'here' ? (
-              <img src={api.attachmentUrl(id, one.item)} alt={one.name} loading="lazy" />
+        {photos.map((photo) => (
+          <li key={photo.item}>
+            {photo.state === 'here' ? (
+              <img src={api.attachmentUrl(id, photo.item)} alt={photo.name} loading="lazy" />
             ) : (
-              <span className="faint">{one.name}</span>
+              <span className="faint">{photo.name}</span>
             )}
           </li>
         ))}
@@ -43,7 +45,7 @@ export function Photos({ id }: { id: string }) {
       >
         {t.visits.takePhoto}
       </Button>
-      {/* Phones and tablets offer their camera for this. */}
+      {/* Phones and tablets offer the camera for this input. */}
       <input
         ref={picker}
         type="file"
@@ -53,7 +55,7 @@ export function Photos({ id }: { id: string }) {
         tabIndex={-1}
         aria-label={t.visits.takePhoto}
         onChange={(event) => {
-          void take([...(event.currentTarget.files ?? [])]);
+          void attachPhotos([...(event.currentTarget.files ?? [])]);
           event.currentTarget.value = '';
         }}
       />

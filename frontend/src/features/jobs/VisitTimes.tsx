@@ -14,7 +14,7 @@ import { PendingDot } from '@/ui/PendingDot';
 import { minutesText } from '@/records/visits/steps';
 import classes from './jobs.module.css';
 
-/** Who was there when, added up; a touch on the pencil corrects it by hand. */
+/** Lists each visit's times, with total travel and work time. The pencil button opens a form to correct them. */
 export function Times({ visits }: { visits: JobVisits }) {
   const t = useText();
   const sums = [[t.visits.travel, visits.travel] as const, [t.visits.work, visits.work] as const].flatMap(
@@ -26,8 +26,8 @@ export function Times({ visits }: { visits: JobVisits }) {
         <p className="faint">{t.visits.noTimes}</p>
       ) : (
         <ul className={classes.times} aria-label={t.visits.times}>
-          {visits.visits.map((one) => (
-            <Line key={one.id} visit={one} />
+          {visits.visits.map((visit) => (
+            <VisitRow key={visit.id} visit={visit} />
           ))}
         </ul>
       )}
@@ -35,12 +35,12 @@ export function Times({ visits }: { visits: JobVisits }) {
   );
 }
 
-function Line({ visit }: { visit: VisitView }) {
+function VisitRow({ visit }: { visit: VisitView }) {
   const t = useText();
   const language = useLanguage();
   const now = useNow();
   const [open, setOpen] = useState(false);
-  const said = (at: string | null) => {
+  const formatTime = (at: string | null) => {
     const instant = parseInstant(at);
     return instant === null ? '–' : clockTime(instant, now, language);
   };
@@ -55,7 +55,7 @@ function Line({ visit }: { visit: VisitView }) {
         <span className="num">
           {[visit.setOff, visit.arrived, visit.left]
             .filter((at, i) => i > 0 || at !== null)
-            .map(said)
+            .map(formatTime)
             .join(' → ')}
         </span>
         <ActionIcon
@@ -74,17 +74,17 @@ function Line({ visit }: { visit: VisitView }) {
           {t.visits.misordered}
         </Alert>
       )}
-      {open && <Correction id={visit.id} />}
+      {open && <CorrectionFields id={visit.id} />}
     </li>
   );
 }
 
-const corrected = ['set_off_at', 'arrived_at', 'left_at', 'technician'];
+const correctableFields = ['set_off_at', 'arrived_at', 'left_at', 'technician'];
 
-function Correction({ id }: { id: string }) {
+function CorrectionFields({ id }: { id: string }) {
   const { data } = useQuery(queries.detail(id));
   const edits = useRecordEdits(id);
   return data?.fields
-    .filter((field) => corrected.includes(field.name))
+    .filter((field) => correctableFields.includes(field.name))
     .map((field) => <Property key={field.name} recordId={id} kind={data.kind} field={field} edits={edits} />);
 }

@@ -7,7 +7,7 @@ import { recordScreens } from '@/records/page/screens';
 import { DayScreen } from './DayScreen';
 import { JobScreen } from './JobScreen';
 
-/** Visits are written on the way; their list is the sheet of times. */
+/** Visits are recorded in the field, and their list serves as the timesheet. */
 const visits: ShownKind = {
   kind: 'visit',
   icon: IconRoute,

@@ -2,7 +2,7 @@ import type { JobView, VisitView } from '@/bridge/api.gen';
 import type { Catalogue } from '@/lib/i18n';
 import { clockTime, parseInstant } from '@/lib/time';
 
-/** When a job is: "at 14:00" where somebody is expected, "by 17:00" where it only has to be done until then. */
+/** Formats a job's time: "at 14:00" for an appointment, or "by 17:00" for a deadline. */
 export function whenText(t: Catalogue, job: Pick<JobView, 'start' | 'due'>, now: Date, language: string): string {
   const [start, due] = [parseInstant(job.start), parseInstant(job.due)];
   if (start !== null) return t.visits.from(clockTime(start, now, language));
@@ -10,18 +10,20 @@ export function whenText(t: Catalogue, job: Pick<JobView, 'start' | 'due'>, now:
   return t.visits.anyTime;
 }
 
-/** Nobody has gone there although it is time. */
+/** Reports whether the job's due time, or else its start, has passed without a visit. */
 export function isLate(job: Pick<JobView, 'start' | 'due' | 'visit'>, now: Date): boolean {
   return job.visit === null && (parseInstant(job.due) ?? parseInstant(job.start) ?? now) < now;
 }
 
-/** How far a visit is; nothing before it begins. */
+/** Describes a visit's progress: travelling, on site or finished. Returns an empty string if there is no visit. */
 export function standing(t: Catalogue, visit: VisitView | null, now: Date, language: string): string {
-  const said = (at: string | null) => {
+  const formatTime = (at: string | null) => {
     const instant = parseInstant(at);
     return instant === null ? '' : clockTime(instant, now, language);
   };
   if (visit === null) return '';
-  if (visit.left !== null) return t.visits.finished(said(visit.left));
-  return visit.arrived !== null ? t.visits.onSite(said(visit.arrived)) : t.visits.onTheWay(said(visit.setOff));
+  if (visit.left !== null) return t.visits.finished(formatTime(visit.left));
+  return visit.arrived !== null
+    ? t.visits.onSite(formatTime(visit.arrived))
+    : t.visits.onTheWay(formatTime(visit.setOff));
 }

@@ -77,8 +77,8 @@ function ArticlePage({ article }: { article: ArticleView }) {
   );
 }
 
-/** A new article is looked at again after so many months, unless its author says otherwise. */
-const firstReview = 12;
+/** The default number of months until a new article's first review. */
+const firstReviewMonths = 12;
 
 export function NewArticleScreen() {
   const t = useText();
@@ -94,7 +94,7 @@ export function NewArticleScreen() {
         required={['title']}
         missing={t.knowledge.titleMissing}
         submitLabel={t.knowledge.create}
-        initial={{ review_on: reviewIn(firstReview, now), ...(me ? { owner: me.id } : {}) }}
+        initial={{ review_on: reviewIn(firstReviewMonths, now), ...(me ? { owner: me.id } : {}) }}
         names={me ? { owner: me.title } : {}}
         wideText
         onCreated={(record) => void navigate({ to: '/knowledge/$id', params: { id: record.id } })}

@@ -10,14 +10,14 @@ import { Ago } from '@/ui/RelativeTime';
 import { fieldNamed } from '@/records/page/RecordPage';
 import classes from './knowledge.module.css';
 
-/** Whether an article helped, with a word for whoever keeps it. */
+/** Lets readers rate an article and comment to its owner, and lists the comments. */
 export function Feedback({ article }: { article: ArticleView }) {
   const t = useText();
   const edits = useRecordEdits(article.id);
   const [helped, setHelped] = useState<boolean | null>(null);
-  const rate = (yes: boolean) => {
-    void edits.save('rate', [{ op: 'count', field: yes ? 'helpful' : 'not_helpful', delta: 1 }]).then((stored) => {
-      if (stored) setHelped(yes);
+  const rate = (helpful: boolean) => {
+    void edits.save('rate', [{ op: 'count', field: helpful ? 'helpful' : 'not_helpful', delta: 1 }]).then((stored) => {
+      if (stored) setHelped(helpful);
     });
   };
   return (
@@ -25,29 +25,29 @@ export function Feedback({ article }: { article: ArticleView }) {
       {helped === null ? (
         <div className={classes.helpful}>
           <span className="muted">{t.knowledge.wasHelpful}</span>
-          {[true, false].map((yes) => (
+          {[true, false].map((helpful) => (
             <Button
-              key={String(yes)}
+              key={String(helpful)}
               variant="default"
               size="compact-sm"
               leftSection={
-                yes ? (
+                helpful ? (
                   <IconThumbUp size={14} stroke={1.5} aria-hidden />
                 ) : (
                   <IconThumbDown size={14} stroke={1.5} aria-hidden />
                 )
               }
               onClick={() => {
-                rate(yes);
+                rate(helpful);
               }}
             >
-              {yes ? t.knowledge.helpful : t.knowledge.notHelpful}
+              {helpful ? t.knowledge.helpful : t.knowledge.notHelpful}
             </Button>
           ))}
           {article.helped > 0 && <span className="muted">{t.knowledgeCare.helpedTickets(article.helped)}</span>}
         </div>
       ) : (
-        <Word
+        <CommentForm
           article={article}
           edits={edits}
           helped={helped}
@@ -56,12 +56,12 @@ export function Feedback({ article }: { article: ArticleView }) {
           }}
         />
       )}
-      <Remarks remarks={article.remarks} edits={edits} />
+      <FeedbackComments remarks={article.remarks} edits={edits} />
     </>
   );
 }
 
-function Word({
+function CommentForm({
   article,
   edits,
   helped,
@@ -111,9 +111,9 @@ function Word({
   );
 }
 
-function Remarks({ remarks, edits }: { remarks: readonly RemarkView[]; edits: RecordEdits }) {
+function FeedbackComments({ remarks, edits }: { remarks: readonly RemarkView[]; edits: RecordEdits }) {
   const t = useText();
-  const may = useMay('article.edit');
+  const canEdit = useMay('article.edit');
   if (remarks.length === 0) return null;
   return (
     <section aria-label={t.knowledgeCare.remarks}>
@@ -137,7 +137,7 @@ function Remarks({ remarks, edits }: { remarks: readonly RemarkView[]; edits: Re
                   {remark.answer === undefined || remark.answer === '' ? t.knowledgeCare.settled : remark.answer}
                 </p>
               ) : (
-                may && <Answer remark={remark} edits={edits} />
+                canEdit && <ReplyToComment remark={remark} edits={edits} />
               )}
             </div>
           </li>
@@ -147,7 +147,7 @@ function Remarks({ remarks, edits }: { remarks: readonly RemarkView[]; edits: Re
   );
 }
 
-function Answer({ remark, edits }: { remark: RemarkView; edits: RecordEdits }) {
+function ReplyToComment({ remark, edits }: { remark: RemarkView; edits: RecordEdits }) {
   const t = useText();
   const [text, setText] = useState('');
   return (

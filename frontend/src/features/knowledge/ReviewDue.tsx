@@ -9,17 +9,17 @@ import { fieldNamed } from '@/records/page/RecordPage';
 import classes from './knowledge.module.css';
 import { reviewIn } from './reviews';
 
-const intervals = [3, 6, 12];
+const intervalMonths = [3, 6, 12];
 
-/** An article whose review is due says so; who finds it right gives the next date by one click. */
+/** Tells editors that an article is due for review and lets them set the next review date with one click. */
 export function ReviewDue({ article }: { article: ArticleView }) {
   const t = useText();
   const now = useNow();
-  const may = useMay('article.edit');
+  const canEdit = useMay('article.edit');
   const edits = useRecordEdits(article.id);
   const field = fieldNamed(article, 'review_on');
-  if (!article.reviewDue || field === undefined || !may) return null;
-  const lookAgainIn = (months: number) => {
+  if (!article.reviewDue || field === undefined || !canEdit) return null;
+  const scheduleReview = (months: number) => {
     const value = reviewIn(months, now);
     void edits.save('edit', [{ op: 'set', field: 'review_on', value, seen: field.seen }]).then((stored) => {
       if (stored) toast({ tone: 'good', sentence: t.knowledgeCare.reviewed });
@@ -30,13 +30,13 @@ export function ReviewDue({ article }: { article: ArticleView }) {
       <span>{t.knowledgeCare.reviewDue}</span>
       <span className={classes.dueWays}>
         {t.knowledgeCare.stillRight}
-        {intervals.map((months) => (
+        {intervalMonths.map((months) => (
           <Button
             key={months}
             size="compact-sm"
             variant="default"
             onClick={() => {
-              lookAgainIn(months);
+              scheduleReview(months);
             }}
           >
             {t.knowledgeCare.months(months)}

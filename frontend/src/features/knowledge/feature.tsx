@@ -20,10 +20,10 @@ const articles: ShownKind = {
   },
 };
 
-const knowledgeWords = { en: 'Knowledge', de: 'Wissen' };
+const knowledgeLabel = { en: 'Knowledge', de: 'Wissen' };
 
 export const knowledge: Feature = {
   kinds: [articles],
-  places: [{ to: '/knowledge', label: knowledgeWords, icon: IconBook2, key: 'k' }],
-  screens: recordScreens(articles, { title: knowledgeWords, page: ArticleScreen, form: NewArticleScreen }),
+  places: [{ to: '/knowledge', label: knowledgeLabel, icon: IconBook2, key: 'k' }],
+  screens: recordScreens(articles, { title: knowledgeLabel, page: ArticleScreen, form: NewArticleScreen }),
 };

@@ -1,5 +1,5 @@
 import { dayOf } from '@/lib/days';
 import { monthsFrom } from '@/lib/time';
 
-/** The date of an article's next review, that many months from now. */
+/** Returns the review date that is the given number of months from now. */
 export const reviewIn = (months: number, now: Date): string => dayOf(monthsFrom(now, months));

@@ -21,7 +21,7 @@ import { Told, UpdateForm } from './Updates';
 const isOpen = ({ statusPhase }: { statusPhase?: string | undefined }): boolean =>
   statusPhase === 'open' || statusPhase === 'paused';
 
-/** What those who lead a major incident have to do next, and with what. */
+/** The panel for leading a major incident: its transitions, status updates, related incidents and continuity plans. */
 export function Command({ record, edits }: SectionProps) {
   const t = useText();
   const { data } = useQuery(continuityQueries.major(record.id));
@@ -29,7 +29,7 @@ export function Command({ record, edits }: SectionProps) {
   const status = fieldNamed(record, 'status');
   if (data === undefined || status === undefined) return null;
   const active = status.value === 'active';
-  const over = status.value === 'resolved' || status.value === 'reviewed';
+  const isResolved = status.value === 'resolved' || status.value === 'reviewed';
   return (
     <div>
       <Stack gap="xs" mb="lg" align="start">
@@ -42,7 +42,7 @@ export function Command({ record, edits }: SectionProps) {
         />
         <MajorDue of={data} />
         {!active && data.public && <Mark tone="risk" icon={IconAlertTriangle} label={t.majors.stillPublic} wrap />}
-        {over && <span className="muted">{t.majors.actions}</span>}
+        {isResolved && <span className="muted">{t.majors.actions}</span>}
         {data.others.filter(isOpen).map((other) => (
           <div key={other.id}>
             {t.majors.also} <RecordLink record={other}>{numberOf(other)}</RecordLink>
@@ -54,11 +54,11 @@ export function Command({ record, edits }: SectionProps) {
       )}
       <Section title={t.majors.reports} hint={t.majors.resolveThere}>
         <ul className={shared.lines}>
-          {part.shown.map((one) => (
-            <li key={one.id}>
-              <span className="num muted">{numberOf(one)}</span>
-              <RecordLink record={one} className={shared.wide ?? ''} />
-              <span className="muted">{t.common.word(one.statusLabel ?? '')}</span>
+          {part.shown.map((incident) => (
+            <li key={incident.id}>
+              <span className="num muted">{numberOf(incident)}</span>
+              <RecordLink record={incident} className={shared.wide ?? ''} />
+              <span className="muted">{t.common.word(incident.statusLabel ?? '')}</span>
             </li>
           ))}
         </ul>

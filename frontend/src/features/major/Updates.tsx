@@ -11,21 +11,21 @@ import { toastError } from '@/state/toasts';
 import shared from '@/ui/area.module.css';
 import { Section } from '@/ui/page';
 
-/** One text for the callers, the status page and the record of who was told. */
+/** Publishes one status update to the requesters and the status page, and records who else was informed. */
 export function UpdateForm({ id, tickets, announced }: { id: string; tickets: number; announced: boolean }) {
   const t = useText();
   const text = useDraftText(`${id}/update`, '');
   const others = useDraftText(`${id}/update-others`, '');
   const heading = useDraftText(`${id}/update-heading`, '');
-  const [to, setTo] = useState(['callers', 'public']);
-  const telling = useMutation({
+  const [audiences, setAudiences] = useState(['callers', 'public']);
+  const publish = useMutation({
     mutationFn: () =>
       continuityApi.publishUpdate(id, {
         text: text.text,
         others: others.text,
         heading: heading.text,
-        callers: to.includes('callers'),
-        public: to.includes('public'),
+        callers: audiences.includes('callers'),
+        public: audiences.includes('public'),
       }),
     onSuccess: () => {
       text.set('');
@@ -39,7 +39,7 @@ export function UpdateForm({ id, tickets, announced }: { id: string; tickets: nu
       <form
         onSubmit={(event) => {
           event.preventDefault();
-          telling.mutate();
+          publish.mutate();
         }}
       >
         <Stack gap="xs">
@@ -52,13 +52,13 @@ export function UpdateForm({ id, tickets, announced }: { id: string; tickets: nu
               text.set(event.currentTarget.value);
             }}
           />
-          <Checkbox.Group value={to} onChange={setTo}>
+          <Checkbox.Group value={audiences} onChange={setAudiences}>
             <Group>
               <Checkbox value="callers" label={t.majors.callers(tickets)} />
               <Checkbox value="public" label={t.majors.public} />
             </Group>
           </Checkbox.Group>
-          {!announced && to.includes('public') && (
+          {!announced && audiences.includes('public') && (
             <TextInput
               label={t.majors.heading}
               placeholder={t.majors.headingHint}
@@ -77,7 +77,7 @@ export function UpdateForm({ id, tickets, announced }: { id: string; tickets: nu
                 others.set(event.currentTarget.value);
               }}
             />
-            <Button type="submit" disabled={telling.isPending || text.text.trim() === ''}>
+            <Button type="submit" disabled={publish.isPending || text.text.trim() === ''}>
               {t.majors.tell}
             </Button>
           </Group>
@@ -87,6 +87,7 @@ export function UpdateForm({ id, tickets, announced }: { id: string; tickets: nu
   );
 }
 
+/** Lists the published updates with their recipients, newest first. */
 export function Told({ updates }: { updates: readonly MajorUpdate[] }) {
   const t = useText();
   const language = useLanguage();
@@ -95,19 +96,23 @@ export function Told({ updates }: { updates: readonly MajorUpdate[] }) {
   return (
     <Section title={t.majors.told}>
       <ol className={shared.lines}>
-        {[...updates].reverse().map((one, i) => (
+        {[...updates].reverse().map((update, i) => (
           <li key={i}>
-            <time className="num muted" dateTime={one.at}>
-              {clockTime(new Date(one.at), now, language)}
+            <time className="num muted" dateTime={update.at}>
+              {clockTime(new Date(update.at), now, language)}
             </time>
             <div className={shared.wide}>
               <span className="muted">
-                {one.by?.title} →{' '}
-                {[one.tickets > 0 && t.majors.callers(one.tickets), one.public && t.majors.public, one.others]
+                {update.by?.title} →{' '}
+                {[
+                  update.tickets > 0 && t.majors.callers(update.tickets),
+                  update.public && t.majors.public,
+                  update.others,
+                ]
                   .filter(Boolean)
                   .join(' · ')}
               </span>
-              <p className={shared.said}>{one.text}</p>
+              <p className={shared.said}>{update.text}</p>
             </div>
           </li>
         ))}

@@ -11,12 +11,12 @@ import classes from './manual.module.css';
 
 const parts = ['tasks', 'emergencies', 'reference'] as const;
 
-/** All pages of the manual, or those with some words. */
+/** The manual's table of contents, with a search box. */
 export function Contents() {
   const t = useText();
   const language = useLanguage();
-  const [typed, setTyped] = useState('');
-  const query = useQuery(helpQueries.pages(language, typed.trim()));
+  const [search, setSearch] = useState('');
+  const query = useQuery(helpQueries.pages(language, search.trim()));
   return (
     <Page
       title={t.help.manual}
@@ -38,9 +38,9 @@ export function Contents() {
         maw={360}
         aria-label={t.help.find}
         placeholder={t.help.find}
-        value={typed}
+        value={search}
         onChange={(event) => {
-          setTyped(event.currentTarget.value);
+          setSearch(event.currentTarget.value);
         }}
       />
       <Loaded query={query}>
@@ -55,8 +55,8 @@ export function Contents() {
                   <ul className={classes.contents}>
                     {pages
                       .filter((page) => page.part === part)
-                      .map(({ name, title, language: written }) => (
-                        <li key={name} lang={written}>
+                      .map(({ name, title, language: pageLanguage }) => (
+                        <li key={name} lang={pageLanguage}>
                           <Link to="/manual/$name" params={{ name }}>
                             {title}
                           </Link>

@@ -12,9 +12,9 @@ import classes from './meeting.module.css';
 import { namesOf, Topic } from './AgendaItem';
 
 const parts = ['decide', 'review', 'discussed', 'preapproved'] as const;
-const topicsAtOnce = 30;
+const itemsPerPage = 30;
 
-/** Who is in a meeting of the board, and the changes that it has before it. */
+/** Shows the attendance of a CAB meeting and the changes on its agenda. */
 export function Agenda({ record }: SectionProps) {
   const t = useText();
   const { data } = useQuery(queries.agenda(record.id));
@@ -48,7 +48,7 @@ export function Agenda({ record }: SectionProps) {
         </Section>
       )}
       {parts.map((part) => (
-        <Topics
+        <AgendaSection
           key={part}
           title={t.meetings.parts[part]}
           items={items.filter((item) => item.part === part)}
@@ -60,21 +60,21 @@ export function Agenda({ record }: SectionProps) {
   );
 }
 
-interface TopicsProps {
+interface AgendaSectionProps {
   title: string;
   items: readonly AgendaItem[];
   meeting: string;
   inSession: boolean;
 }
 
-function Topics({ title, items, ...held }: TopicsProps) {
-  const part = usePart(items, topicsAtOnce);
+function AgendaSection({ title, items, ...meetingProps }: AgendaSectionProps) {
+  const part = usePart(items, itemsPerPage);
   if (items.length === 0) return null;
   return (
     <Section title={title} hint={items.length}>
       <ul className={classes.topics}>
         {part.shown.map((item) => (
-          <Topic key={item.change.id} item={item} {...held} />
+          <Topic key={item.change.id} item={item} {...meetingProps} />
         ))}
       </ul>
       <MorePart part={part} />

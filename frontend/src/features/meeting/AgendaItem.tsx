@@ -11,24 +11,25 @@ import { Vote } from '@/records/approval/Vote';
 import { numberOf, RecordLink } from '@/records/links';
 import classes from './meeting.module.css';
 
-export const namesOf = (people: readonly Ref[]): string => [...new Set(people.map((one) => one.title))].join(', ');
+export const namesOf = (people: readonly Ref[]): string =>
+  [...new Set(people.map((person) => person.title))].join(', ');
 
-/** A change on an agenda, with what is said and decided of it. */
+/** A change on the agenda, with its minutes and its approval status. */
 export function Topic({ item, meeting, inSession }: { item: AgendaItem; meeting: string; inSession: boolean }) {
   const t = useText();
   const language = useLanguage();
   const { change, approval, speakFor } = item;
   const waiting = approval?.open === true && approval.outcome === 'waiting';
-  const silent = (approval?.groups ?? [])
+  const pendingVoters = (approval?.groups ?? [])
     .filter((group) => group.outcome === 'waiting')
     .flatMap((group) => group.people)
     .filter((voter) => voter.vote === undefined)
     .map((voter) => voter.person);
-  const spokenFor = speakFor.filter((member) => silent.some((one) => one.id === member.id));
+  const proxyVoters = speakFor.filter((member) => pendingVoters.some((person) => person.id === member.id));
   const facts = [
     briefWords(t, language, item),
     item.reviewBy !== undefined && t.changes.reviewBy(dateOrTime(new Date(item.reviewBy), language)),
-    waiting && t.meetings.waitsFor(namesOf(silent)),
+    waiting && t.meetings.waitsFor(namesOf(pendingVoters)),
     approval !== undefined && approval.outcome !== 'waiting' && t.requests.outcome[approval.outcome],
   ];
   return (
@@ -42,21 +43,21 @@ export function Topic({ item, meeting, inSession }: { item: AgendaItem; meeting:
           {minute}
         </div>
       ))}
-      {inSession && <Minute meeting={meeting} about={change} />}
-      {inSession && waiting && (approval.may || spokenFor.length > 0) && (
+      {inSession && <MinuteInput meeting={meeting} about={change} />}
+      {inSession && waiting && (approval.may || proxyVoters.length > 0) && (
         <div className={classes.answer}>
           <Vote id={change.id} about={change.title} approval={approval} meeting={meeting} />
-          {spokenFor.length > 0 && <span className="muted">{t.meetings.speakFor(namesOf(spokenFor))}</span>}
+          {proxyVoters.length > 0 && <span className="muted">{t.meetings.speakFor(namesOf(proxyVoters))}</span>}
         </div>
       )}
-      {inSession && waiting && !approval.may && spokenFor.length === 0 && (
+      {inSession && waiting && !approval.may && proxyVoters.length === 0 && (
         <div className="muted">{t.meetings.notYours}</div>
       )}
     </li>
   );
 }
 
-function Minute({ meeting, about }: { meeting: string; about: AgendaItem['change'] }) {
+function MinuteInput({ meeting, about }: { meeting: string; about: AgendaItem['change'] }) {
   const t = useText();
   const draft = useDraftText(`${meeting}/minute-${about.id}`, '');
   const adding = useMutation({

@@ -19,7 +19,7 @@ import { Empty, Loaded } from '@/ui/states';
 import { DayLine } from './ResponseTimeChart';
 import { Ways } from './MonitoringNav';
 
-/** All checks, those that fail first. */
+/** Lists all checks with their latest results, failing ones first. */
 export function ChecksScreen() {
   const t = useText();
   const language = useLanguage();
@@ -47,7 +47,7 @@ export function ChecksScreen() {
                       <div className="muted">{target}</div>
                     </div>
                     <div className={shared.wide}>
-                      <Looks sites={sites} />
+                      <SiteResults sites={sites} />
                     </div>
                   </li>
                 ))}
@@ -61,25 +61,26 @@ export function ChecksScreen() {
   );
 }
 
+/** Shows the latest results of one check. */
 export function Found({ record }: SectionProps) {
   const t = useText();
   const found = useQuery(monitoringQueries.checks()).data?.checks.find(({ check }) => check.id === record.id);
   if (found === undefined) return null;
   return (
     <Section title={t.monitoring.found} hint={t.monitoring.foundHint}>
-      <Looks sites={found.sites} />
+      <SiteResults sites={found.sites} />
     </Section>
   );
 }
 
-const marks = {
+const outcomeBadges = {
   passed: { tone: 'good', icon: IconCheck },
   failed: { tone: 'bad', icon: IconCircleX },
   unknown: { tone: 'risk', icon: IconAlertTriangle },
   stale: { tone: 'idle', icon: IconClock },
 } as const;
 
-function Looks({ sites }: { sites: readonly SiteLook[] }) {
+function SiteResults({ sites }: { sites: readonly SiteLook[] }) {
   const t = useText();
   const language = useLanguage();
   if (sites.length === 0) return <span className="muted">{t.monitoring.notYet}</span>;
@@ -88,7 +89,7 @@ function Looks({ sites }: { sites: readonly SiteLook[] }) {
       <Group gap="sm">
         <span className="num muted">{site}</span>
         <DayLine hours={hours} />
-        <Mark {...marks[outcome]} label={t.monitoring.outcomes[outcome]} />
+        <Mark {...outcomeBadges[outcome]} label={t.monitoring.outcomes[outcome]} />
         <span className="muted">
           <Ago at={at} />
         </span>

@@ -15,12 +15,13 @@ import { fieldNamed } from '@/records/page/RecordPage';
 import { Empty, Loaded } from '@/ui/states';
 import { Ways } from './MonitoringNav';
 
+/** Shows each rota's escalation chain and shifts, and any gaps or overlaps. */
 export function OnCallScreen() {
-  const words = useText().notifications;
+  const messages = useText().notifications;
   const query = useQuery(connectionQueries.onCall());
   return (
     <AreaPage
-      title={words.onCall}
+      title={messages.onCall}
       ways={<Ways />}
       actions={
         <>
@@ -32,27 +33,29 @@ export function OnCallScreen() {
       <Loaded query={query}>
         {({ rotas, gaps, overlaps }) =>
           rotas.length === 0 ? (
-            <Empty icon={IconPhoneCall} title={words.noRota} hint={words.noRotaHint} />
+            <Empty icon={IconPhoneCall} title={messages.noRota} hint={messages.noRotaHint} />
           ) : (
             <>
               {rotas.map(({ rota, chain, shifts }) => (
                 <Section
                   key={rota.id}
                   title={rota.title}
-                  action={<RecordLink record={rota}>{words.open}</RecordLink>}
-                  hint={chain.length === 0 ? words.nobody : words.chain(chain.map(({ title }) => title).join(' → '))}
+                  action={<RecordLink record={rota}>{messages.open}</RecordLink>}
+                  hint={
+                    chain.length === 0 ? messages.nobody : messages.chain(chain.map(({ title }) => title).join(' → '))
+                  }
                 >
                   <ShiftTable of={rota.title} shifts={shifts} />
                 </Section>
               ))}
               {gaps.length > 0 && (
-                <Section title={words.gaps}>
-                  <ShiftTable of={words.gaps} shifts={gaps} />
+                <Section title={messages.gaps}>
+                  <ShiftTable of={messages.gaps} shifts={gaps} />
                 </Section>
               )}
               {overlaps.length > 0 && (
-                <Section title={words.overlaps}>
-                  <ShiftTable of={words.overlaps} shifts={overlaps} />
+                <Section title={messages.overlaps}>
+                  <ShiftTable of={messages.overlaps} shifts={overlaps} />
                 </Section>
               )}
             </>
@@ -64,13 +67,13 @@ export function OnCallScreen() {
 }
 
 export function Shifts({ record }: SectionProps) {
-  const words = useText().notifications;
-  const own = useQuery(connectionQueries.onCall()).data?.rotas.find(({ rota }) => rota.id === record.id);
-  if (own === undefined) return null;
+  const messages = useText().notifications;
+  const schedule = useQuery(connectionQueries.onCall()).data?.rotas.find(({ rota }) => rota.id === record.id);
+  if (schedule === undefined) return null;
   return (
-    <Section title={words.shifts}>
-      {own.zone !== fieldNamed(record, 'zone')?.value && <p role="alert">{words.wrongZone}</p>}
-      <ShiftTable of={own.rota.title} shifts={own.shifts} />
+    <Section title={messages.shifts}>
+      {schedule.zone !== fieldNamed(record, 'zone')?.value && <p role="alert">{messages.wrongZone}</p>}
+      <ShiftTable of={schedule.rota.title} shifts={schedule.shifts} />
     </Section>
   );
 }

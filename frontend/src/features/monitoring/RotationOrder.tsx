@@ -13,7 +13,7 @@ import { Section } from '@/ui/page';
 /** The order in which a rota's members take turns. Moves are saved together, so that members are notified once. */
 export function RotationOrder({ record }: SectionProps) {
   const t = useText();
-  const words = t.notifications;
+  const messages = t.notifications;
   const language = useLanguage();
   const mayEdit = useKind(record.kind).detail?.may.edit === true;
   const query = useQuery(connectionQueries.onCall());
@@ -26,40 +26,40 @@ export function RotationOrder({ record }: SectionProps) {
       setDraft([]);
     },
   });
-  const rota = query.data?.rotas.find((one) => one.rota.id === record.id);
+  const rota = query.data?.rotas.find((schedule) => schedule.rota.id === record.id);
   if (rota === undefined || rota.members.length === 0) return null;
 
-  const place = (id: string) => (draft.includes(id) ? draft.indexOf(id) : draft.length);
-  const members = rota.members.toSorted((a, b) => place(a.id) - place(b.id));
+  const draftIndex = (id: string) => (draft.includes(id) ? draft.indexOf(id) : draft.length);
+  const members = rota.members.toSorted((a, b) => draftIndex(a.id) - draftIndex(b.id));
   const ids = members.map(({ id }) => id);
-  const moved = rota.members.some(({ id }, at) => id !== ids[at]);
-  const mover = (id: string, to: number, label: string, Arrow: typeof IconArrowUp) => (
+  const isReordered = rota.members.some(({ id }, at) => id !== ids[at]);
+  const moveButton = (id: string, to: number, label: string, Arrow: typeof IconArrowUp) => (
     <ActionIcon
       variant="subtle"
       color="gray"
       aria-label={label}
       disabled={to < 0 || to >= ids.length}
       onClick={() => {
-        setDraft(ids.filter((one) => one !== id).toSpliced(to, 0, id));
+        setDraft(ids.filter((memberId) => memberId !== id).toSpliced(to, 0, id));
       }}
     >
       <Arrow size={16} aria-hidden />
     </ActionIcon>
   );
   return (
-    <Section title={t.fields.member_order} hint={words.orderHint}>
+    <Section title={t.fields.member_order} hint={messages.orderHint}>
       <ol style={{ margin: 0, maxWidth: 360 }}>
         {members.map(({ id, title }, at) => (
           <li key={id}>
             <Group gap={4} wrap="nowrap">
               <span style={{ flex: 1 }}>{title}</span>
-              {mayEdit && mover(id, at - 1, words.moveUp(title), IconArrowUp)}
-              {mayEdit && mover(id, at + 1, words.moveDown(title), IconArrowDown)}
+              {mayEdit && moveButton(id, at - 1, messages.moveUp(title), IconArrowUp)}
+              {mayEdit && moveButton(id, at + 1, messages.moveDown(title), IconArrowDown)}
             </Group>
           </li>
         ))}
       </ol>
-      {moved && (
+      {isReordered && (
         <Button
           size="compact-sm"
           mt="xs"
@@ -68,11 +68,11 @@ export function RotationOrder({ record }: SectionProps) {
             saving.mutate(ids);
           }}
         >
-          {words.saveOrder}
+          {messages.saveOrder}
         </Button>
       )}
       {rota.changesAt !== undefined && (
-        <p role="status">{words.changesAt(exactTime(new Date(rota.changesAt), language))}</p>
+        <p role="status">{messages.changesAt(exactTime(new Date(rota.changesAt), language))}</p>
       )}
     </Section>
   );

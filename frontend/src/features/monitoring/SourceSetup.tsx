@@ -10,34 +10,34 @@ import { Section } from '@/ui/page';
 import { fieldNamed } from '@/records/page/RecordPage';
 import { Secret } from '@/ui/Secret';
 
-/** What a monitoring tool has to be told. */
+/** Shows the URL and creates the token that a monitoring tool needs to send alerts. */
 export function Connecting({ record }: SectionProps) {
   const t = useText();
-  const words = t.monitoring;
-  const making = useMutation({ mutationFn: () => createSourceToken(record.id), onError: toastError, gcTime: 0 });
+  const messages = t.monitoring;
+  const createToken = useMutation({ mutationFn: () => createSourceToken(record.id), onError: toastError, gcTime: 0 });
   const token = fieldNamed(record, 'source_token');
-  const make = () => {
-    making.mutate();
+  const generate = () => {
+    createToken.mutate();
   };
   return (
-    <Section title={words.connect}>
+    <Section title={messages.connect}>
       <Stack gap="xs">
-        <span>{words.connectHint}</span>
-        <Secret label={words.path} value={`${apiBase}/intake/alerts/${record.id}`} />
-        {making.data !== undefined && (
+        <span>{messages.connectHint}</span>
+        <Secret label={messages.path} value={`${apiBase}/intake/alerts/${record.id}`} />
+        {createToken.data !== undefined && (
           <>
-            <span>{words.shownOnce}</span>
-            <Secret label={t.fields.source_token} value={making.data.token} />
+            <span>{messages.shownOnce}</span>
+            <Secret label={t.fields.source_token} value={createToken.data.token} />
           </>
         )}
-        {making.data === undefined && token?.readOnly !== true && (
+        {createToken.data === undefined && token?.readOnly !== true && (
           <div>
             {token?.seen.length === 0 ? (
-              <Button disabled={making.isPending} onClick={make}>
-                {words.makeToken}
+              <Button disabled={createToken.isPending} onClick={generate}>
+                {messages.makeToken}
               </Button>
             ) : (
-              <ConfirmButton label={words.newToken} sentence={words.voids} onConfirm={make} />
+              <ConfirmButton label={messages.newToken} sentence={messages.voids} onConfirm={generate} />
             )}
           </div>
         )}

@@ -7,7 +7,7 @@ import { Ways } from './MonitoringNav';
 import { OnCallScreen } from './OnCall';
 import { covers, rotas } from './rotas';
 
-const meaning = ['severity', 'service', 'alert_asset', 'team'];
+const classificationFields = ['severity', 'service', 'alert_asset', 'team'];
 
 const alerts: ShownKind = {
   kind: 'alert',
@@ -41,13 +41,13 @@ const checks: ShownKind = {
     'certificate_days',
     'check_seconds',
     'check_failures',
-    ...meaning,
+    ...classificationFields,
   ],
   initial: { check_method: 'http', certificate_days: 14, check_seconds: 60, check_failures: 2, severity: 'warning' },
   foremost: [Found],
 };
 
-/** It is shown with its check. */
+/** Check histories have no pages of their own. They are shown with their check. */
 const histories: ShownKind = {
   kind: 'check_history',
   icon: IconRadar,
@@ -86,8 +86,8 @@ const rules: ShownKind = {
     de: 'Alarme finden Asset und Service am Namen. Eine Regel hilft, wo die Namen abweichen, und kann Schwere und Team setzen.',
   },
   ...below('/monitoring/rules'),
-  columns: ['title', ...meaning],
-  asks: ['title', 'rule_when', ...meaning],
+  columns: ['title', ...classificationFields],
+  asks: ['title', 'rule_when', ...classificationFields],
   shows: ['rule_when'],
   head: Ways,
 };

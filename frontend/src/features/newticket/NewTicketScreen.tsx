@@ -35,15 +35,15 @@ import classes from './newticket.module.css';
 import { Similar } from './SimilarRecords';
 
 interface Draft {
-  /** the new ticket's id: made once, so that creating it again after an error makes no second one */
+  /** The new ticket's id. It is generated once, so that a retry after an error creates no duplicate. */
   id: string;
   values: Values;
-  /** what chosen records are called */
+  /** The display names of the referenced records, by field. */
   names: Record<string, string>;
   template: string;
-  /** a caller who is added to People with the ticket */
+  /** A new requester, whose person record is created together with the ticket. */
   newcomer?: NewPerson | null;
-  /** the id of the known error that is behind it */
+  /** The id of the known error that causes the incident. */
   behind?: string;
 }
 
@@ -58,33 +58,33 @@ function isDraft(value: unknown): value is Draft {
   );
 }
 
-const empty: Draft = { id: '', values: {}, names: {}, template: '' };
+const emptyDraft: Draft = { id: '', values: {}, names: {}, template: '' };
 
 interface NewTicketProps {
   kind: TicketKind;
   onKind: (kind: TicketKind) => void;
-  /** what to begin with when there is no draft, such as what was typed in the palette */
+  /** The initial title if the draft has none, such as the text typed in the command palette. */
   title: string;
-  /** the id of the service that something is asked of; none: whatever people choose */
+  /** The id of the preselected service, if any. */
   service?: string;
-  /** the id of who calls; none: whoever people choose */
+  /** The id of the preselected requester, if any. */
   caller?: string;
 }
 
-/** Writes down a contact by keyboard alone. */
+/** The form for logging a new ticket, fully usable by keyboard. */
 export function NewTicketScreen({ kind, onKind, title, service = '', caller = '' }: NewTicketProps) {
   const t = useText();
   const query = useQuery(queries.ticketForm(kind));
-  const [round, setRound] = useState(0);
+  const [formKey, setFormKey] = useState(0);
   return (
     <Page title={kind === 'request' ? t.newTicket.request : t.newTicket.incident} narrow>
       <Loaded query={query}>
         {(form) => (
           <TicketForm
-            key={`${kind} ${String(round)}`}
+            key={`${kind} ${String(formKey)}`}
             kind={kind}
             again={() => {
-              setRound(round + 1);
+              setFormKey(formKey + 1);
             }}
             onKind={onKind}
             title={title}
@@ -102,11 +102,11 @@ export function NewTicketScreen({ kind, onKind, title, service = '', caller = ''
 interface FormProps extends NewTicketProps {
   fields: FormField[];
   templates: { key: string; label: string; fields: Values }[];
-  /** draws the form anew, with the draft that is there by then */
+  /** Remounts the form so that it loads the current draft. */
   again: () => void;
 }
 
-function defaultsOf(fields: readonly FormField[]): Values {
+function defaultValues(fields: readonly FormField[]): Values {
   return Object.fromEntries(
     fields
       .filter((field) => field.default !== undefined && field.default !== null)
@@ -118,12 +118,12 @@ function isMissing(value: FieldValue | undefined): boolean {
   return value === undefined || value === null || value === '' || (Array.isArray(value) && value.length === 0);
 }
 
-/** The way back to a ticket that somebody began before this one. */
-function Aside({ kind, takeUp: take }: { kind: TicketKind; takeUp: (key: string) => void }) {
+/** Offers to resume a ticket draft that was set aside for the current one. */
+function StashedDraftLink({ kind, takeUp: take }: { kind: TicketKind; takeUp: (key: string) => void }) {
   const t = useText();
-  const [kept] = stashedTicketDrafts(kind);
-  if (kept === undefined) return null;
-  const title = isDraft(kept.value) ? kept.value.values['title'] : '';
+  const [stashed] = stashedTicketDrafts(kind);
+  if (stashed === undefined) return null;
+  const title = isDraft(stashed.value) ? stashed.value.values['title'] : '';
   return (
     <span className={classes.restored}>
       {t.newTicket.aside(typeof title === 'string' ? title : '')}{' '}
@@ -131,7 +131,7 @@ function Aside({ kind, takeUp: take }: { kind: TicketKind; takeUp: (key: string)
         variant="subtle"
         size="compact-xs"
         onClick={() => {
-          take(kept.key);
+          take(stashed.key);
         }}
       >
         {t.newTicket.takeUp}
@@ -146,23 +146,23 @@ function TicketForm({ kind, onKind, title, service = '', caller = '', fields, te
   const client = useQueryClient();
   const navigate = useNavigate();
   const addPerson = useAddPerson();
-  const first = useRef<HTMLInputElement>(null);
-  const [draft, setDraft, dropDraft, restored] = useDraft<Draft>(`new-${kind}`, empty, isDraft);
-  const [tried, setTried] = useState(false);
+  const titleInput = useRef<HTMLInputElement>(null);
+  const [draft, setDraft, dropDraft, restored] = useDraft<Draft>(`new-${kind}`, emptyDraft, isDraft);
+  const [submitted, setSubmitted] = useState(false);
   const [busy, setBusy] = useState(false);
   const [files, setFiles] = useState<Incoming[]>([]);
-  const of = useQuery({ ...queries.basicRecord(service), enabled: service !== '' }).data;
-  const who = useQuery({ ...queries.basicRecord(caller), enabled: caller !== '' }).data;
+  const serviceRecord = useQuery({ ...queries.basicRecord(service), enabled: service !== '' }).data;
+  const requesterRecord = useQuery({ ...queries.basicRecord(caller), enabled: caller !== '' }).data;
   const values: Values = {
-    ...defaultsOf(fields),
+    ...defaultValues(fields),
     ...(title === '' ? {} : { title }),
     ...(service === '' ? {} : { service }),
     ...(caller === '' ? {} : { caller }),
     ...draft.values,
   };
   const names: Record<string, string> = {
-    ...(of === undefined ? {} : { service: of.title }),
-    ...(who === undefined ? {} : { caller: who.title }),
+    ...(serviceRecord === undefined ? {} : { service: serviceRecord.title }),
+    ...(requesterRecord === undefined ? {} : { caller: requesterRecord.title }),
     ...draft.names,
   };
   const specs = fields
@@ -174,18 +174,18 @@ function TicketForm({ kind, onKind, title, service = '', caller = '', fields, te
   );
   const text = (name: string) => (typeof values[name] === 'string' ? values[name] : '');
 
-  // A draft that has come back and that nobody has gone on with. Its title is marked: whoever types over it writes down another call.
+  // True for a restored draft that has not been edited. Its title is selected, and typing over it starts a new ticket.
   const untouched = useRef(restored);
-  const marked = useRef(false);
+  const titleSelected = useRef(false);
   useEffect(() => {
-    if (!restored || marked.current) return;
-    marked.current = true;
-    first.current?.select();
+    if (!restored || titleSelected.current) return;
+    titleSelected.current = true;
+    titleInput.current?.select();
   }, [restored]);
-  const begin = (words: string) => {
+  const startNewDraft = (newTitle: string) => {
     untouched.current = false;
     stashTicketDraft(kind, draft.id);
-    setDraft({ ...empty, id: newId(), values: { title: words } });
+    setDraft({ ...emptyDraft, id: newId(), values: { title: newTitle } });
   };
   const setValue = (name: string, value: FieldValue, display?: string) => {
     untouched.current = false;
@@ -196,13 +196,13 @@ function TicketForm({ kind, onKind, title, service = '', caller = '', fields, te
       names: display === undefined ? draft.names : { ...draft.names, [name]: display },
     });
   };
-  useTypeAhead('new-ticket', first, (typed) => {
-    const words = typed.replaceAll('\n', ' ');
-    if (untouched.current && draft.id !== '' && words !== '') begin(words);
-    else setValue('title', `${text('title')}${words}`);
+  useTypeAhead('new-ticket', titleInput, (typed) => {
+    const newTitle = typed.replaceAll('\n', ' ');
+    if (untouched.current && draft.id !== '' && newTitle !== '') startNewDraft(newTitle);
+    else setValue('title', `${text('title')}${newTitle}`);
   });
   const applyTemplate = (key: string | null) => {
-    const chosen = templates.find((one) => one.key === key);
+    const chosen = templates.find((template) => template.key === key);
     setDraft({
       ...draft,
       id: draft.id || newId(),
@@ -216,12 +216,15 @@ function TicketForm({ kind, onKind, title, service = '', caller = '', fields, te
   };
 
   const submit = async (another: boolean) => {
-    setTried(true);
-    const blank = missing[0] ?? (text('title').trim() === '' ? specs.find((spec) => spec.name === 'title') : undefined);
-    const unfinished =
-      blank === undefined ? fieldLeftOpen() : document.querySelector<HTMLElement>(`[data-field="${blank.name}"]`);
-    if (blank !== undefined || unfinished !== null) {
-      unfinished?.focus();
+    setSubmitted(true);
+    const firstMissing =
+      missing[0] ?? (text('title').trim() === '' ? specs.find((spec) => spec.name === 'title') : undefined);
+    const inputToFocus =
+      firstMissing === undefined
+        ? fieldLeftOpen()
+        : document.querySelector<HTMLElement>(`[data-field="${firstMissing.name}"]`);
+    if (firstMissing !== undefined || inputToFocus !== null) {
+      inputToFocus?.focus();
       return;
     }
     if (busy) return;
@@ -229,11 +232,11 @@ function TicketForm({ kind, onKind, title, service = '', caller = '', fields, te
     try {
       if (draft.newcomer !== undefined && draft.newcomer !== null && draft.newcomer.id === values['caller'])
         await addPerson(draft.newcomer);
-      const given = Object.fromEntries(Object.entries(values).filter(([, value]) => !isMissing(value)));
+      const filledValues = Object.fromEntries(Object.entries(values).filter(([, value]) => !isMissing(value)));
       const record = await api.create(kind, {
         id: draft.id || newId(),
         action: 'create',
-        fields: { ...given, title: text('title').trim() },
+        fields: { ...filledValues, title: text('title').trim() },
       });
       pushIrreversible('create', record);
       if ((draft.behind ?? '') !== '')
@@ -250,8 +253,8 @@ function TicketForm({ kind, onKind, title, service = '', caller = '', fields, te
         ticket: { id: record.id, say: t.newTicket.created },
         ...(another ? { action: { label: t.common.open, run: open } } : {}),
       });
-      setTried(false);
-      if (another) first.current?.focus();
+      setSubmitted(false);
+      if (another) titleInput.current?.focus();
       else open();
     } catch (error) {
       toastError(error);
@@ -271,12 +274,13 @@ function TicketForm({ kind, onKind, title, service = '', caller = '', fields, te
     }
   };
   useShortcuts([{ keys: 'Escape', label: t.shortcuts.back, group: 'everywhere', run: back }]);
-  const error = (spec: FieldSpec) => (tried && missing.includes(spec) ? t.newTicket.missing(spec.label) : undefined);
-  const long = specs.find((spec) => spec.name === 'description');
-  const rest = specs.filter((spec) => spec.name !== 'title' && spec.name !== 'description');
+  const error = (spec: FieldSpec) =>
+    submitted && missing.includes(spec) ? t.newTicket.missing(spec.label) : undefined;
+  const descriptionSpec = specs.find((spec) => spec.name === 'description');
+  const otherSpecs = specs.filter((spec) => spec.name !== 'title' && spec.name !== 'description');
 
   return (
-    // Ctrl Enter and Escape work from every input inside.
+    // Ctrl+Enter and Escape work from any input in the form.
     // eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
     <form
       className={classes.form}
@@ -307,7 +311,7 @@ function TicketForm({ kind, onKind, title, service = '', caller = '', fields, te
             clearable
             value={draft.template === '' ? null : draft.template}
             onChange={applyTemplate}
-            data={templates.map((one) => ({ value: one.key, label: t.common.word(one.label) }))}
+            data={templates.map((template) => ({ value: template.key, label: t.common.word(template.label) }))}
             w={240}
           />
         )}
@@ -319,14 +323,14 @@ function TicketForm({ kind, onKind, title, service = '', caller = '', fields, te
               size="compact-xs"
               onClick={() => {
                 dropDraft();
-                first.current?.focus();
+                titleInput.current?.focus();
               }}
             >
               {t.newTicket.startOver}
             </Button>
           </span>
         )}
-        <Aside
+        <StashedDraftLink
           kind={kind}
           takeUp={(key) => {
             if (draft.id !== '') stashTicketDraft(kind, draft.id);
@@ -336,7 +340,7 @@ function TicketForm({ kind, onKind, title, service = '', caller = '', fields, te
         />
       </div>
       <TextInput
-        ref={first}
+        ref={titleInput}
         data-type-ahead="new-ticket"
         size="md"
         autoFocus
@@ -345,16 +349,16 @@ function TicketForm({ kind, onKind, title, service = '', caller = '', fields, te
         data-field="title"
         value={text('title')}
         onChange={(e) => {
-          const words = e.currentTarget.value;
-          if (untouched.current && draft.id !== '' && words.length === 1) begin(words);
-          else setValue('title', words);
+          const newTitle = e.currentTarget.value;
+          if (untouched.current && draft.id !== '' && newTitle.length === 1) startNewDraft(newTitle);
+          else setValue('title', newTitle);
         }}
-        error={tried && text('title').trim() === '' ? t.newTicket.titleMissing : undefined}
+        error={submitted && text('title').trim() === '' ? t.newTicket.titleMissing : undefined}
         autoComplete="off"
       />
-      {long !== undefined && (
+      {descriptionSpec !== undefined && (
         <MarkdownEditor
-          label={long.label}
+          label={descriptionSpec.label}
           showLabel
           value={text('description')}
           onChange={(value) => {
@@ -365,7 +369,7 @@ function TicketForm({ kind, onKind, title, service = '', caller = '', fields, te
       )}
       <WaitingFiles files={files} onChange={setFiles} />
       <div className={classes.grid}>
-        {rest.map((spec) =>
+        {otherSpecs.map((spec) =>
           spec.name === 'caller' ? (
             <CallerField
               key={spec.name}

@@ -7,7 +7,7 @@ import { useMay } from '@/state/metadata';
 import { FieldInput } from '@/records/fields/FieldInput';
 import type { FieldSpec } from '@/records/fields/spec';
 
-/** Who called: somebody in People, somebody who is added with the ticket, or a name as it was written. */
+/** The chosen requester: an existing person, a person to create with the ticket, or a free-text name. */
 export interface CallerChoice {
   caller: FieldValue;
   caller_name: FieldValue;
@@ -15,7 +15,7 @@ export interface CallerChoice {
   newcomer: NewPerson | null;
 }
 
-interface CallerFieldProps {
+interface RequesterFieldProps {
   spec: FieldSpec;
   values: Values;
   display: string | undefined;
@@ -24,10 +24,10 @@ interface CallerFieldProps {
   onChange: (choice: CallerChoice) => void;
 }
 
-/** What the field holds while the caller is a name as it was written. */
-const asWritten = 'as written';
+/** The placeholder value of the field while the requester is a free-text name. */
+const freeTextValue = 'as written';
 
-export function CallerField({ spec, values, display, newcomer, error, onChange }: CallerFieldProps) {
+export function CallerField({ spec, values, display, newcomer, error, onChange }: RequesterFieldProps) {
   const t = useText();
   const mayAdd = useMay('person.edit');
   const name = typeof values['caller_name'] === 'string' ? values['caller_name'] : '';
@@ -42,12 +42,12 @@ export function CallerField({ spec, values, display, newcomer, error, onChange }
   return (
     <FieldInput
       spec={spec}
-      value={name === '' ? (values['caller'] ?? null) : asWritten}
+      value={name === '' ? (values['caller'] ?? null) : freeTextValue}
       display={name === '' ? display : name}
       error={error}
       description={hint}
-      onChange={(caller, called) => {
-        choose({ caller, display: called ?? '' });
+      onChange={(caller, displayName) => {
+        choose({ caller, display: displayName ?? '' });
       }}
       onLeftOpen={(typed) => {
         choose({ display: typed });

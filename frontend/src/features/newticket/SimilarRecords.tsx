@@ -5,19 +5,19 @@ import { useText } from '@/state/language';
 import { numberOf, RecordLink } from '@/records/links';
 import classes from './newticket.module.css';
 
-const lettersMin = 6;
-const shownMax = 4;
-const settleMs = 250;
+const minQueryLength = 6;
+const maxHits = 4;
+const debounceMs = 250;
 
-/** Tickets and articles that sound like what is being typed, so that nothing is written down twice. */
+/** Suggests tickets and articles that resemble the title being typed, to avoid duplicates. */
 export function Similar({ title, kind }: { title: string; kind: string }) {
   const t = useText();
-  const [q] = useDebouncedValue(title.trim(), settleMs);
-  const { data } = useQuery({ ...queries.search(q, '', 12), enabled: q.length >= lettersMin });
+  const [q] = useDebouncedValue(title.trim(), debounceMs);
+  const { data } = useQuery({ ...queries.search(q, '', 12), enabled: q.length >= minQueryLength });
   const hits = (data?.hits ?? [])
     .filter((hit) => hit.kind === kind || hit.kind === 'incident' || hit.kind === 'article')
-    .slice(0, shownMax);
-  if (q.length < lettersMin || hits.length === 0) return null;
+    .slice(0, maxHits);
+  if (q.length < minQueryLength || hits.length === 0) return null;
   return (
     <section className={classes.similar} aria-label={t.newTicket.similar}>
       <span className="muted">{t.newTicket.similarHint}</span>

@@ -21,43 +21,43 @@ const form = {
   ],
   templates: [{ key: 'vpn', label: 'VPN trouble', fields: { title: 'VPN drops', impact: '3' } }],
 };
-const answers = (more: Record<string, unknown> = {}) => ({
+const responses = (more: Record<string, unknown> = {}) => ({
   'GET /tickets/form': form,
   'GET /meta': meta,
   'GET /search': { hits: [], took: '' },
   ...more,
 });
-const screenFor = () => <NewTicketScreen kind="incident" onKind={() => {}} title="" />;
+const newTicketScreen = () => <NewTicketScreen kind="incident" onKind={() => {}} title="" />;
 
 afterEach(() => {
   vi.unstubAllGlobals();
 });
 
 describe('a new ticket', () => {
-  it('begins in the title and names what is missing', async () => {
-    const asked = program(answers());
-    await show(screenFor());
+  it('focuses the title and reports missing required fields', async () => {
+    const requests = program(responses());
+    await show(newTicketScreen());
     const title = await screen.findByRole('textbox', { name: /What happened\?/ });
     expect(title).toHaveFocus();
     await userEvent.type(title, 'VPN{Control>}{Enter}{/Control}');
     expect(await screen.findByText('Impact is required.')).toBeVisible();
-    expect(asked.some((one) => one.method === 'POST')).toBe(false);
+    expect(requests.some((request) => request.method === 'POST')).toBe(false);
   });
 
-  it('is created with one id, however often it is tried, and opened', async () => {
+  it('keeps its id across retries and opens once created', async () => {
     let fail = true;
-    const asked = program(
-      answers({
+    const requests = program(
+      responses({
         'POST /records/incident': () =>
           fail ? problem(507, 'disk_full', 'The disk is full.') : record([], { id: 'made' }),
       }),
     );
-    const { address } = await show(screenFor());
+    const { address } = await show(newTicketScreen());
     await userEvent.click(await screen.findByRole('combobox', { name: 'Template' }));
     await userEvent.click(await screen.findByRole('option', { name: 'VPN trouble' }));
     await userEvent.click(screen.getByRole('button', { name: 'Create ticket' }));
     await waitFor(() => {
-      expect(asked.filter((one) => one.method === 'POST')).toHaveLength(1);
+      expect(requests.filter((request) => request.method === 'POST')).toHaveLength(1);
     });
     expect(screen.getByRole('textbox', { name: /What happened\?/ })).toHaveValue('VPN drops');
     fail = false;
@@ -65,43 +65,43 @@ describe('a new ticket', () => {
     await waitFor(() => {
       expect(address()).toBe('/tickets/made');
     });
-    const [first, second] = asked
-      .filter((one) => one.method === 'POST')
-      .map((one) => one.body as { id: string; fields: unknown });
+    const [first, second] = requests
+      .filter((request) => request.method === 'POST')
+      .map((request) => request.body as { id: string; fields: unknown });
     expect(first).toMatchObject({ fields: { title: 'VPN drops', impact: '3' } });
     expect(second?.id).toBe(first?.id);
   });
 
-  it('is made once by a double click', async () => {
-    const asked = program(answers({ 'POST /records/incident': () => record([], { id: 'made' }) }));
-    const { address } = await show(screenFor());
+  it('is created only once on a double click', async () => {
+    const requests = program(responses({ 'POST /records/incident': () => record([], { id: 'made' }) }));
+    const { address } = await show(newTicketScreen());
     await userEvent.click(await screen.findByRole('combobox', { name: 'Template' }));
     await userEvent.click(await screen.findByRole('option', { name: 'VPN trouble' }));
     await userEvent.dblClick(screen.getByRole('button', { name: 'Create ticket' }));
     await waitFor(() => {
       expect(address()).toBe('/tickets/made');
     });
-    expect(asked.filter((one) => one.method === 'POST')).toHaveLength(1);
+    expect(requests.filter((request) => request.method === 'POST')).toHaveLength(1);
   });
 
-  it('comes back after the page was left', async () => {
-    program(answers());
-    const left = await show(screenFor());
+  it('is restored as a draft after leaving the page', async () => {
+    program(responses());
+    const firstVisit = await show(newTicketScreen());
     await userEvent.type(await screen.findByRole('textbox', { name: /What happened\?/ }), 'half');
-    left.unmount();
-    await show(screenFor());
+    firstVisit.unmount();
+    await show(newTicketScreen());
     expect(await screen.findByRole('textbox', { name: /What happened\?/ })).toHaveValue('half');
     expect(screen.getByText('Your draft is back.')).toBeVisible();
     await userEvent.click(screen.getByRole('button', { name: 'Start over' }));
     expect(screen.getByRole('textbox', { name: /What happened\?/ })).toHaveValue('');
   });
 
-  it('makes way for another call, and can be gone on with afterwards', async () => {
-    program(answers());
-    const left = await show(screenFor());
+  it('is set aside when a new title is typed, and can be resumed', async () => {
+    program(responses());
+    const firstVisit = await show(newTicketScreen());
     await userEvent.type(await screen.findByRole('textbox', { name: /What happened\?/ }), 'Printer jams');
-    left.unmount();
-    await show(screenFor());
+    firstVisit.unmount();
+    await show(newTicketScreen());
     const title = await screen.findByRole('textbox', { name: /What happened\?/ });
     await userEvent.keyboard('VPN drops');
     expect(title).toHaveValue('VPN drops');
@@ -111,9 +111,9 @@ describe('a new ticket', () => {
     expect(screen.getByText('“VPN drops” is kept.')).toBeVisible();
   });
 
-  it('hints at what sounds alike', async () => {
+  it('suggests similar tickets', async () => {
     program(
-      answers({
+      responses({
         'GET /search': {
           hits: [
             {
@@ -130,60 +130,60 @@ describe('a new ticket', () => {
         },
       }),
     );
-    await show(screenFor());
+    await show(newTicketScreen());
     await userEvent.type(await screen.findByRole('textbox', { name: /What happened\?/ }), 'vpn down');
     expect(await screen.findByRole('link', { name: 'VPN is down' })).toBeVisible();
   });
 
-  it('shows what most tickets are as chosen, and says so when it is made', async () => {
-    const usual = {
+  it('preselects default values and submits them', async () => {
+    const formWithDefault = {
       ...form,
-      fields: form.fields.map((one) => (one.name === 'impact' ? { ...one, default: '3' } : one)),
+      fields: form.fields.map((field) => (field.name === 'impact' ? { ...field, default: '3' } : field)),
     };
-    const asked = program(
-      answers({ 'GET /tickets/form': usual, 'POST /records/incident': record([], { id: 'made' }) }),
+    const requests = program(
+      responses({ 'GET /tickets/form': formWithDefault, 'POST /records/incident': record([], { id: 'made' }) }),
     );
-    await show(screenFor());
+    await show(newTicketScreen());
     expect(await screen.findByRole('combobox', { name: 'Impact' })).toHaveValue('Low');
     await userEvent.type(
       screen.getByRole('textbox', { name: /What happened\?/ }),
       'VPN drops{Control>}{Enter}{/Control}',
     );
     await waitFor(() => {
-      expect(asked.find((one) => one.method === 'POST')?.body).toMatchObject({
+      expect(requests.find((request) => request.method === 'POST')?.body).toMatchObject({
         fields: { title: 'VPN drops', impact: '3' },
       });
     });
   });
 
-  const withCaller = {
+  const formWithRequester = {
     fields: [form.fields[0], { name: 'caller', label: 'Caller', type: 'ref', required: true }],
     templates: [],
   };
-  const write = async () => {
+  const fillForm = async () => {
     await userEvent.type(await screen.findByRole('textbox', { name: /What happened\?/ }), 'No tone');
     await userEvent.type(screen.getByRole('combobox', { name: /Caller/ }), 'Nora New');
   };
 
-  it('adds a caller who is new to the people, before the ticket that names them', async () => {
-    const asked = program(
-      answers({
-        'GET /tickets/form': withCaller,
+  it("creates a new requester's person record before the ticket", async () => {
+    const requests = program(
+      responses({
+        'GET /tickets/form': formWithRequester,
         'GET /people': { rows: [], total: 0, next: null, facets: {} },
         'GET /me': { person: null, may: { 'person.edit': true }, site: 'LYO' },
         'POST /records/person': record([]),
         'POST /records/incident': record([], { id: 'made' }),
       }),
     );
-    const { address } = await show(screenFor());
-    await write();
+    const { address } = await show(newTicketScreen());
+    await fillForm();
     await userEvent.click(await screen.findByRole('option', { name: 'Add “Nora New” to People' }));
-    expect(asked.some((one) => one.method === 'POST')).toBe(false);
+    expect(requests.some((request) => request.method === 'POST')).toBe(false);
     await userEvent.keyboard('{Control>}{Enter}{/Control}');
     await waitFor(() => {
       expect(address()).toBe('/tickets/made');
     });
-    const [person, ticket] = asked.filter((one) => one.method === 'POST');
+    const [person, ticket] = requests.filter((request) => request.method === 'POST');
     expect(person).toMatchObject({ path: '/records/person', body: { fields: { title: 'Nora New', active: true } } });
     expect(ticket).toMatchObject({
       path: '/records/incident',
@@ -191,17 +191,17 @@ describe('a new ticket', () => {
     });
   });
 
-  it('keeps the name of a caller as written where nobody may be added', async () => {
-    const asked = program(
-      answers({
-        'GET /tickets/form': withCaller,
+  it('stores the requester as free text if the user may not add people', async () => {
+    const requests = program(
+      responses({
+        'GET /tickets/form': formWithRequester,
         'GET /people': { rows: [], total: 0, next: null, facets: {} },
         'GET /me': { person: null, may: { 'person.edit': false }, site: 'LYO' },
         'POST /records/incident': record([], { id: 'made' }),
       }),
     );
-    const { address } = await show(screenFor());
-    await write();
+    const { address } = await show(newTicketScreen());
+    await fillForm();
     await screen.findByRole('option', { name: 'Keep “Nora New” as written' });
     await userEvent.tab();
     expect(screen.getByRole('combobox', { name: /Caller/ })).toHaveValue('Nora New');
@@ -209,7 +209,7 @@ describe('a new ticket', () => {
     await waitFor(() => {
       expect(address()).toBe('/tickets/made');
     });
-    expect(asked.find((one) => one.method === 'POST')?.body).toMatchObject({
+    expect(requests.find((request) => request.method === 'POST')?.body).toMatchObject({
       fields: { title: 'No tone', caller_name: 'Nora New' },
     });
   });

@@ -2,14 +2,14 @@ import { IconAlertTriangle, IconCheck, IconCircleX, IconTool } from '@tabler/ico
 import { useText } from '@/state/language';
 import { Mark } from '@/ui/badges';
 
-const looks = {
+const extentBadges = {
   works: { tone: 'good', icon: IconCheck },
   impaired: { tone: 'risk', icon: IconAlertTriangle },
   maintenance: { tone: 'busy', icon: IconTool },
   down: { tone: 'bad', icon: IconCircleX },
 } as const;
 
-export function ExtentMark({ extent }: { extent: keyof typeof looks }) {
+export function ExtentMark({ extent }: { extent: keyof typeof extentBadges }) {
   const t = useText();
-  return <Mark {...looks[extent]} label={t.serviceStatus.extents[extent]} />;
+  return <Mark {...extentBadges[extent]} label={t.serviceStatus.extents[extent]} />;
 }

@@ -7,18 +7,19 @@ import { Section } from '@/ui/page';
 import { MorePart, usePart } from '@/ui/ShowMore';
 import { ExtentMark } from './ExtentBadge';
 
+/** Lists each service's current status, availability, number of outages, downtime and MTTR. */
 export function Availability({ services }: { services: readonly ServiceStatus[] }) {
   const t = useText();
-  const words = t.serviceStatus;
+  const messages = t.serviceStatus;
   const language = useLanguage();
-  if (services.length === 0) return <span className="muted">{words.noServices}</span>;
+  if (services.length === 0) return <span className="muted">{messages.noServices}</span>;
   return (
     <FigureTable
-      label={words.availability}
+      label={messages.availability}
       columns={[
         { label: t.continuity.service },
-        { label: words.now },
-        ...[words.availability, words.failures, words.down, words.mttr].map((label) => ({
+        { label: messages.now },
+        ...[messages.availability, messages.failures, messages.down, messages.mttr].map((label) => ({
           label,
           figure: true as const,
         })),

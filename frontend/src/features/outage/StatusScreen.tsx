@@ -24,30 +24,30 @@ import { Loaded } from '@/ui/states';
 import { ExtentMark } from './ExtentBadge';
 import { Availability, PastOutages } from './History';
 
-const spans = ['30', '90', '365'];
+const dayRanges = ['30', '90', '365'];
 
-/** What works, what does not, and the same for a web server, the door and the phone. */
+/** Shows the status of all services, and exports it as a web page, a printable notice or text to read on the phone. */
 export function StatusScreen() {
   const t = useText();
-  const words = t.serviceStatus;
+  const messages = t.serviceStatus;
   const language = useLanguage();
   const [days, setDays] = useState('30');
   const query = useQuery({ ...continuityQueries.status(language, Number(days)), placeholderData: keepPreviousData });
-  const may = mayCreate(useKind('outage'));
+  const canReport = mayCreate(useKind('outage'));
   const actions = (
     <>
       <Button
         variant="default"
         onClick={() => void savePaper(t, 'status', continuityFiles.statusPage(language, Number(days)), 'html')}
       >
-        {words.page}
+        {messages.page}
       </Button>
       <Button variant="default" onClick={() => void savePaper(t, 'status', continuityFiles.statusPdf(language))}>
-        {words.paper}
+        {messages.paper}
       </Button>
-      {may && (
+      {canReport && (
         <Button component={Link} to="/continuity/status/new">
-          {words.report}
+          {messages.report}
         </Button>
       )}
     </>
@@ -57,37 +57,37 @@ export function StatusScreen() {
       <Loaded query={query}>
         {({ current, coming, past, services, text }) => (
           <>
-            <Section title={words.now}>
-              {current.length === 0 && <Mark tone="good" icon={IconCheck} label={words.allWell} />}
+            <Section title={messages.now}>
+              {current.length === 0 && <Mark tone="good" icon={IconCheck} label={messages.allWell} />}
               <ul className={shared.lines}>
-                {current.map((one) => (
-                  <Outage
-                    key={one.outage.id + one.outage.title}
-                    one={one}
+                {current.map((outage) => (
+                  <OutageItem
+                    key={outage.outage.id + outage.outage.title}
+                    one={outage}
                     lasts
-                    may={may && one.outage.kind === 'outage'}
+                    may={canReport && outage.outage.kind === 'outage'}
                   />
                 ))}
               </ul>
             </Section>
             {coming.length > 0 && (
-              <Section title={words.coming}>
+              <Section title={messages.coming}>
                 <ul className={shared.lines}>
-                  {coming.map((one) => (
-                    <Outage key={one.outage.id} one={one} lasts={false} may={false} />
+                  {coming.map((outage) => (
+                    <OutageItem key={outage.outage.id} one={outage} lasts={false} may={false} />
                   ))}
                 </ul>
               </Section>
             )}
             <Section
-              title={words.services}
-              hint={words.agreedOnly}
+              title={messages.services}
+              hint={messages.agreedOnly}
               action={
                 <SegmentedControl
                   ml="auto"
                   size="xs"
-                  aria-label={words.span}
-                  data={spans.map((value) => ({ value, label: words.days(value) }))}
+                  aria-label={messages.span}
+                  data={dayRanges.map((value) => ({ value, label: messages.days(value) }))}
                   value={days}
                   onChange={setDays}
                 />
@@ -96,12 +96,12 @@ export function StatusScreen() {
               <Availability services={services} />
             </Section>
             <Section
-              title={words.passOn}
+              title={messages.passOn}
               action={
                 <CopyButton value={text}>
                   {({ copied, copy }) => (
                     <Button size="compact-sm" variant="default" onClick={copy}>
-                      {copied ? t.common.copied : words.copy}
+                      {copied ? t.common.copied : messages.copy}
                     </Button>
                   )}
                 </CopyButton>
@@ -117,17 +117,17 @@ export function StatusScreen() {
   );
 }
 
-function Outage({ one, lasts, may }: { one: OutageView; lasts: boolean; may: boolean }) {
+function OutageItem({ one, lasts, may }: { one: OutageView; lasts: boolean; may: boolean }) {
   const t = useText();
-  const words = t.serviceStatus;
+  const messages = t.serviceStatus;
   const language = useLanguage();
   const now = useNow();
   const edits = useRecordEdits(one.outage.id);
   const record = useQuery({ ...queries.basicRecord(one.outage.id), enabled: may }).data;
   const end = record && fieldNamed(record, 'end');
-  const promised = (label: string, at: string | undefined) => ({
+  const timeMetric = (label: string, at: string | undefined) => ({
     label,
-    value: at === undefined ? words.unknown : clockTime(new Date(at), now, language),
+    value: at === undefined ? messages.unknown : clockTime(new Date(at), now, language),
     bad: at !== undefined && new Date(at) < now,
   });
   return (
@@ -141,15 +141,15 @@ function Outage({ one, lasts, may }: { one: OutageView; lasts: boolean; may: boo
         <Html html={one.html} />
         <Figures
           figures={[
-            { ...promised(lasts ? words.since : t.fields.start, one.start), bad: false },
-            promised(words.until, one.expected),
-            promised(words.next, one.nextUpdate),
+            { ...timeMetric(lasts ? messages.since : t.fields.start, one.start), bad: false },
+            timeMetric(messages.until, one.expected),
+            timeMetric(messages.next, one.nextUpdate),
           ]}
         />
       </Stack>
       {may && end !== undefined && (
         <Button variant="default" onClick={() => void edits.setField(end, end, new Date().toISOString())}>
-          {words.over}
+          {messages.over}
         </Button>
       )}
     </li>

@@ -3,7 +3,7 @@ import { below, type Feature, type ShownKind } from '@/records/feature';
 import { recordScreens } from '@/records/page/screens';
 import { StatusScreen } from './StatusScreen';
 
-const times = ['start', 'expected_back', 'next_update', 'end'];
+const timeFields = ['start', 'expected_back', 'next_update', 'end'];
 
 const outages: ShownKind = {
   kind: 'outage',
@@ -12,9 +12,9 @@ const outages: ShownKind = {
   many: { en: 'Outages', de: 'Ausfälle' },
   newOne: { en: 'New outage', de: 'Neuer Ausfall' },
   ...below('/continuity/status'),
-  asks: ['title', 'services', 'extent', 'public_message', ...times],
+  asks: ['title', 'services', 'extent', 'public_message', ...timeFields],
   initial: { extent: 'down' },
-  shows: times,
+  shows: timeFields,
 };
 
 export const outage: Feature = {

@@ -4,23 +4,23 @@ import { parseSearch, wordOf } from '@/lib/search';
 import { useText } from '@/state/language';
 import { kindIn, peopleKinds } from './peopleKinds';
 
-/** People, teams and sites share a place, each with a list of its own. */
+/** Switches between the lists of people, teams and sites, which share one navigation entry. */
 export function PeopleTabs() {
   const t = useText();
   const navigate = useNavigate();
-  const shown = useRouterState({ select: ({ location }) => wordOf(parseSearch(location.searchStr)['kind']) });
+  const kindParam = useRouterState({ select: ({ location }) => wordOf(parseSearch(location.searchStr)['kind']) });
   return (
     <Tabs
-      value={kindIn(shown)}
+      value={kindIn(kindParam)}
       onChange={(next) => {
         const kind = kindIn(next ?? '');
         void navigate({ to: '/people', search: kind === 'person' ? {} : { kind } });
       }}
     >
       <Tabs.List px="md" aria-label={t.people.list}>
-        {peopleKinds.map((one) => (
-          <Tabs.Tab key={one} value={one}>
-            {t.people[one]}
+        {peopleKinds.map((kind) => (
+          <Tabs.Tab key={kind} value={kind}>
+            {t.people[kind]}
           </Tabs.Tab>
         ))}
       </Tabs.List>

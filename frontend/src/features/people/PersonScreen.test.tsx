@@ -44,11 +44,11 @@ const meta: Meta = {
   ],
 };
 
-function show(may: boolean) {
+function renderRoles(canEdit: boolean) {
   const save = vi.fn().mockResolvedValue(true);
   const client = new QueryClient({ defaultOptions: { queries: { staleTime: Infinity } } });
   client.setQueryData(keys.meta, meta);
-  client.setQueryData(keys.me, { person: null, site: 'LYO', may: { 'person.edit': may } });
+  client.setQueryData(keys.me, { person: null, site: 'LYO', may: { 'person.edit': canEdit } });
   render(
     <MantineProvider>
       <QueryClientProvider client={client}>
@@ -59,9 +59,9 @@ function show(may: boolean) {
   return save;
 }
 
-it('gives a role and takes one, each as its own edit', async () => {
+it('grants and revokes roles in separate edits', async () => {
   const user = userEvent.setup();
-  const save = show(true);
+  const save = renderRoles(true);
   expect(screen.getByRole('checkbox', { name: 'Technician' })).toBeChecked();
   await user.click(screen.getByRole('checkbox', { name: 'Administrator' }));
   expect(save).toHaveBeenLastCalledWith('edit', [{ op: 'add', field: 'roles', value: 'administrator' }]);
@@ -71,13 +71,13 @@ it('gives a role and takes one, each as its own edit', async () => {
   ]);
 });
 
-it('shows a role that the configuration no longer names, so that it can be taken', () => {
-  show(true);
+it('shows a role that is no longer configured, so that it can be revoked', () => {
+  renderRoles(true);
   expect(screen.getByRole('checkbox', { name: 'retired-role' })).toBeChecked();
 });
 
-it('says who may change roles where one may not', () => {
-  show(false);
+it('tells users without permission who can change roles', () => {
+  renderRoles(false);
   expect(screen.getByRole('checkbox', { name: 'Administrator' })).toBeDisabled();
   expect(screen.getByText('Changing this needs an administrator.')).toBeVisible();
 });

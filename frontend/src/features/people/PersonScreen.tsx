@@ -23,9 +23,9 @@ import type { PeopleKind } from './peopleKinds';
 import classes from './people.module.css';
 import { TheirTickets } from './RelatedTickets';
 
-const elsewhere = ['title', 'description', 'roles', 'number', 'source', 'notice_wishes'];
-/** What the program fills in, and people only ever empty. */
-const noted = ['email_bounced', 'directory_id', 'sign_in_id'];
+const fieldsShownElsewhere = ['title', 'description', 'roles', 'number', 'source', 'notice_wishes'];
+/** Fields that Holdfast sets and users only clear. They are hidden while empty. */
+const systemFields = ['email_bounced', 'directory_id', 'sign_in_id'];
 
 export function PersonScreen({ kind, id }: { kind: PeopleKind; id: string }) {
   const query = useQuery(queries.basicRecord(id));
@@ -39,9 +39,9 @@ export function PersonScreen({ kind, id }: { kind: PeopleKind; id: string }) {
 function PersonPage({ kind, record }: { kind: PeopleKind; record: RecordView }) {
   const t = useText();
   const properties = record.fields
-    .filter(({ name, value }) => !noted.includes(name) || (value ?? '') !== '')
+    .filter(({ name, value }) => !systemFields.includes(name) || (value ?? '') !== '')
     .map((field) => field.name)
-    .filter((name) => !elsewhere.includes(name));
+    .filter((name) => !fieldsShownElsewhere.includes(name));
   const description = fieldNamed(record, 'description');
   const roles = kind === 'person' ? fieldNamed(record, 'roles') : undefined;
   return (
@@ -53,9 +53,9 @@ function PersonPage({ kind, record }: { kind: PeopleKind; record: RecordView }) 
     >
       {(edits) => (
         <>
-          {record.duplicateOf.map((one) => (
-            <div key={one.id} className={classes.duplicate} role="alert">
-              {t.people.duplicate} <RecordLink record={one} />
+          {record.duplicateOf.map((duplicate) => (
+            <div key={duplicate.id} className={classes.duplicate} role="alert">
+              {t.people.duplicate} <RecordLink record={duplicate} />
             </div>
           ))}
           {description !== undefined && (
@@ -70,29 +70,29 @@ function PersonPage({ kind, record }: { kind: PeopleKind; record: RecordView }) 
   );
 }
 
-/** The change that gives a role or takes it. */
-export function roleChange(field: Pick<FieldView, 'seen'>, role: string, give: boolean): Mutation {
-  return give
+/** Returns the mutation that grants or revokes a role. */
+export function roleChange(field: Pick<FieldView, 'seen'>, role: string, grant: boolean): Mutation {
+  return grant
     ? { op: 'add', field: 'roles', value: role }
     : { op: 'remove', field: 'roles', value: role, seen: field.seen };
 }
 
-/** What a person may do, as one box a role; each click is an edit of its own. */
+/** Shows a person's roles as checkboxes. Each click is saved as a separate edit. */
 export function Roles({ field, edits }: { field: FieldView; edits: Pick<RecordEdits, 'save'> }) {
   const t = useText();
   const meta = useMeta();
-  const may = useMay('person.edit');
-  const held = asList(field.value);
+  const canEdit = useMay('person.edit');
+  const grantedRoles = asList(field.value);
   const choices = choicesOf(meta, 'person', 'roles');
-  const unknown = held
-    .filter((role) => !choices.some((one) => one.key === role))
+  const unknown = grantedRoles
+    .filter((role) => !choices.some((choice) => choice.key === role))
     .map((key) => ({ key, label: key, hint: '' }));
   return (
     <section className={classes.roles} aria-label={t.people.roles}>
       <h2>
         {t.people.roles} {field.pending && <PendingDot />}
       </h2>
-      <p className="muted">{may ? t.people.rolesHint : t.people.notAllowed}</p>
+      <p className="muted">{canEdit ? t.people.rolesHint : t.people.notAllowed}</p>
       {choices.length + unknown.length === 0 && <p className="muted">{t.people.noRoles}</p>}
       {[...choices, ...unknown].map((role) => (
         <Checkbox
@@ -100,8 +100,8 @@ export function Roles({ field, edits }: { field: FieldView; edits: Pick<RecordEd
           size="xs"
           label={t.common.word(role.label)}
           {...(role.hint === undefined || role.hint === '' ? {} : { description: t.common.word(role.hint) })}
-          checked={held.includes(role.key)}
-          disabled={!may || field.readOnly === true}
+          checked={grantedRoles.includes(role.key)}
+          disabled={!canEdit || field.readOnly === true}
           onChange={(e) => void edits.save('edit', [roleChange(field, role.key, e.currentTarget.checked)])}
         />
       ))}
@@ -109,13 +109,13 @@ export function Roles({ field, edits }: { field: FieldView; edits: Pick<RecordEd
   );
 }
 
-const fieldsOf: Record<PeopleKind, readonly string[]> = {
+const createFields: Record<PeopleKind, readonly string[]> = {
   person: ['title', 'login', 'email', 'phone', 'team', 'site', 'roles', 'active'],
   team: ['title', 'members', 'site', 'description'],
   site: ['title', 'code', 'zone', 'address'],
 };
 
-const codeOfSite = ({ title }: Values): Values => ({ code: siteCodeFor(typeof title === 'string' ? title : '') });
+const proposeSiteCode = ({ title }: Values): Values => ({ code: siteCodeFor(typeof title === 'string' ? title : '') });
 
 export function NewPersonScreen({ kind }: { kind: PeopleKind }) {
   const t = useText();
@@ -126,12 +126,12 @@ export function NewPersonScreen({ kind }: { kind: PeopleKind }) {
     <Page title={title} narrow>
       <CreateForm
         kind={kind}
-        fields={fieldsOf[kind]}
+        fields={createFields[kind]}
         required={kind === 'site' ? ['title', 'code'] : ['title']}
         missing={t.people.missing}
         submitLabel={submit}
         {...(kind === 'site'
-          ? { hint: t.people.newSiteHint, proposed: codeOfSite, initial: { zone: browserZone() } }
+          ? { hint: t.people.newSiteHint, proposed: proposeSiteCode, initial: { zone: browserZone() } }
           : {})}
         {...(kind === 'person' ? { initial: { active: true } } : {})}
         onCreated={(record) => void navigate({ to: '/people/$kind/$id', params: { kind, id: record.id } })}

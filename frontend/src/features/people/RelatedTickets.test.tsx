@@ -23,13 +23,13 @@ const ticket = (id: string, title: string) => ({
   parked: 0,
 });
 
-it('shows what a person called about apart from what they work on', async () => {
+it("lists a person's requested and assigned tickets separately", async () => {
   vi.stubGlobal('fetch', (address: string) => {
-    const asked = new URL(address, 'http://localhost').searchParams;
+    const params = new URL(address, 'http://localhost').searchParams;
     const rows =
-      asked.get('caller') === 'p' && asked.get('view') === 'all'
+      params.get('caller') === 'p' && params.get('view') === 'all'
         ? [ticket('a', 'VPN drops')]
-        : asked.get('assignee') === 'p'
+        : params.get('assignee') === 'p'
           ? [ticket('b', 'Printer jams')]
           : [];
     return Promise.resolve(
@@ -39,9 +39,9 @@ it('shows what a person called about apart from what they work on', async () => 
     );
   });
   await show(<TheirTickets kind="person" id="p" />);
-  const called = within(await screen.findByRole('region', { name: 'Called about' }));
-  expect(called.getByRole('link', { name: 'New ticket' })).toHaveAttribute('href', '/tickets/new?caller=p');
-  expect(await called.findByText('VPN drops')).toBeVisible();
-  expect(called.queryByText('Printer jams')).toBeNull();
+  const requested = within(await screen.findByRole('region', { name: 'Called about' }));
+  expect(requested.getByRole('link', { name: 'New ticket' })).toHaveAttribute('href', '/tickets/new?caller=p');
+  expect(await requested.findByText('VPN drops')).toBeVisible();
+  expect(requested.queryByText('Printer jams')).toBeNull();
   expect(await within(screen.getByRole('region', { name: 'Works on' })).findByText('Printer jams')).toBeVisible();
 });

@@ -4,8 +4,8 @@ import { useMay } from '@/state/metadata';
 import { useShortcuts } from '@/state/shortcuts';
 import { TicketsOf } from '@/entities/ticket/FilteredTickets';
 
-/** Writes down what this person calls about: by the link, or by the key that begins every ticket. */
-function NewOfThem({ caller }: { caller: string }) {
+/** Links to a new ticket with this person as the requester, and makes the new-ticket shortcut do the same. */
+function NewTicketLink({ caller }: { caller: string }) {
   const t = useText();
   const navigate = useNavigate();
   const search = { caller };
@@ -25,10 +25,10 @@ function NewOfThem({ caller }: { caller: string }) {
   );
 }
 
-/** What a person called about and works on, or what a team has to do. */
+/** Lists the tickets that a person requested or is assigned to, or a team's open tickets. */
 export function TheirTickets({ kind, id }: { kind: 'person' | 'team'; id: string }) {
   const t = useText();
-  const mayWrite = useMay('ticket.create');
+  const canCreate = useMay('ticket.create');
   if (kind === 'team')
     return <TicketsOf title={t.people.tickets} nothing={t.people.noTickets} view="open" filter={{ team: [id] }} />;
   return (
@@ -38,7 +38,7 @@ export function TheirTickets({ kind, id }: { kind: 'person' | 'team'; id: string
         nothing={t.people.calledNothing}
         view="all"
         filter={{ caller: [id] }}
-        beside={mayWrite ? <NewOfThem caller={id} /> : undefined}
+        beside={canCreate ? <NewTicketLink caller={id} /> : undefined}
       />
       <TicketsOf title={t.people.worksOn} nothing={t.people.worksOnNothing} view="open" filter={{ assignee: [id] }} />
     </>

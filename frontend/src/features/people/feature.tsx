@@ -8,9 +8,9 @@ import { kindIn, type PeopleKind } from './peopleKinds';
 import { PeopleTabs } from './PeopleTabs';
 import { NewPersonScreen, PersonScreen } from './PersonScreen';
 
-const peopleWords = { en: 'People', de: 'Personen' };
+const peopleLabel = { en: 'People', de: 'Personen' };
 
-const shown = (kind: PeopleKind, icon: Icon, one: Words, many: Words) =>
+const definePeopleKind = (kind: PeopleKind, icon: Icon, one: Words, many: Words) =>
   ({
     kind,
     icon,
@@ -26,11 +26,11 @@ const shown = (kind: PeopleKind, icon: Icon, one: Words, many: Words) =>
 export const people: Feature = {
   kinds: [
     {
-      ...shown('person', IconUser, { en: 'Person', de: 'Person' }, peopleWords),
+      ...definePeopleKind('person', IconUser, { en: 'Person', de: 'Person' }, peopleLabel),
       newOne: { en: 'New person', de: 'Neue Person' },
       inNewMenu: true,
       columns: ['title', 'team', 'roles', 'site', 'changedAt'],
-      face: Face,
+      face: Avatar,
       empty: {
         en: 'People you add here can call, work on tickets and own services.',
         de: 'Personen, die Sie hier anlegen, können anrufen, Tickets bearbeiten und Services verantworten.',
@@ -38,7 +38,7 @@ export const people: Feature = {
       imported: true,
     },
     {
-      ...shown('team', IconUsers, { en: 'Team', de: 'Team' }, { en: 'Teams', de: 'Teams' }),
+      ...definePeopleKind('team', IconUsers, { en: 'Team', de: 'Team' }, { en: 'Teams', de: 'Teams' }),
       newOne: { en: 'New team', de: 'Neues Team' },
       inNewMenu: true,
       columns: ['title', 'members', 'site', 'changedAt'],
@@ -48,7 +48,7 @@ export const people: Feature = {
       },
     },
     {
-      ...shown('site', IconBuilding, { en: 'Site', de: 'Standort' }, { en: 'Sites', de: 'Standorte' }),
+      ...definePeopleKind('site', IconBuilding, { en: 'Site', de: 'Standort' }, { en: 'Sites', de: 'Standorte' }),
       newOne: { en: 'New site', de: 'Neuer Standort' },
       columns: ['title', 'code', 'zone', 'changedAt'],
       empty: {
@@ -57,9 +57,9 @@ export const people: Feature = {
       },
     },
   ],
-  places: [{ to: '/people', label: peopleWords, icon: IconUsers, key: 'p' }],
+  places: [{ to: '/people', label: peopleLabel, icon: IconUsers, key: 'p' }],
   screens: [
-    { path: '/people', show: People },
+    { path: '/people', show: PeopleList },
     { path: '/people/$kind/new', show: ({ params }) => <NewPersonScreen kind={kindIn(params['kind'])} /> },
     {
       path: '/people/$kind/$id',
@@ -68,11 +68,11 @@ export const people: Feature = {
   ],
 };
 
-function Face({ row }: RowProps) {
+function Avatar({ row }: RowProps) {
   return <Initials name={row.title} />;
 }
 
-function People(props: ScreenProps) {
+function PeopleList(props: ScreenProps) {
   const kind = kindIn(wordOf(props.search['kind']));
   return <ListOf key={kind} kind={kind} {...props} />;
 }

@@ -10,16 +10,16 @@ import { isOpen } from './GanttChart';
 import { objectiveFigure } from './Objectives';
 import classes from './plan.module.css';
 
-/** The instant that lies some minutes after the start of an event. */
+/** Returns the instant that is the given number of minutes after the event's start. */
 export const afterStart = ({ start }: EventView, minutes: number): Date =>
   new Date(Date.parse(start) + minutes * 60_000);
 
-/** To be read from across the room: how long it has taken, how long it will, who is late and who is free. */
+/** A large status display for an event: the elapsed and forecast recovery time, and who is late or free. */
 export function EventClock({ event }: { event: EventView }) {
   const t = useText();
   const language = useLanguage();
   const now = useNow();
-  const runs = event.ended === undefined;
+  const isRunning = event.ended === undefined;
   const late = event.steps
     .filter((step) => step.late > 0 && isOpen(step))
     .map((step) => `${step.people[0]?.title ?? t.plans.nobody} (${step.title}, ${minutesText(step.late)})`);
@@ -40,11 +40,11 @@ export function EventClock({ event }: { event: EventView }) {
       />
       <Figures
         figures={[
-          ...(runs
+          ...(isRunning
             ? [{ label: t.plans.elapsed, value: <Elapsed since={Date.parse(event.start)} />, hint: time(0) }]
             : []),
           {
-            label: runs ? t.plans.forecast : t.plans.backAfter,
+            label: isRunning ? t.plans.forecast : t.plans.backAfter,
             value: minutesText(event.recovery),
             hint: time(event.recovery),
           },
@@ -52,15 +52,15 @@ export function EventClock({ event }: { event: EventView }) {
           ...(event.dataLost === undefined ? [] : [{ label: t.plans.dataLost, value: minutesText(event.dataLost) }]),
         ]}
       />
-      {runs && (
+      {isRunning && (
         <div>
           <span className="muted">{t.plans.late}:</span> {late.join(', ') || t.plans.nobody}
         </div>
       )}
-      {runs && (
+      {isRunning && (
         <div>
           <span className="muted">{t.plans.free}:</span>{' '}
-          {event.free.map((one) => one.title).join(', ') || t.plans.nobody}
+          {event.free.map((person) => person.title).join(', ') || t.plans.nobody}
         </div>
       )}
     </section>
@@ -78,8 +78,8 @@ function Elapsed({ since }: { since: number }) {
     };
   }, []);
   const seconds = Math.max(0, Math.floor((now - since) / 1000));
-  const sixtieths = (figure: number) => String(Math.floor(figure) % 60).padStart(2, '0');
+  const twoDigits = (value: number) => String(Math.floor(value) % 60).padStart(2, '0');
   return (
-    <span role="timer">{[Math.floor(seconds / 3600), sixtieths(seconds / 60), sixtieths(seconds)].join(':')}</span>
+    <span role="timer">{[Math.floor(seconds / 3600), twoDigits(seconds / 60), twoDigits(seconds)].join(':')}</span>
   );
 }

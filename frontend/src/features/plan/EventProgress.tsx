@@ -20,10 +20,10 @@ import classes from './plan.module.css';
 import { StepCard, StepMarks } from './StepCard';
 import { Timeline } from './Timeline';
 
-/** What a plan says of itself is folded where it would push the first step off the screen. */
-const briefingOpenMax = 400;
+/** A briefing of this many characters or more starts collapsed, so that it does not push the first step off the screen. */
+const maxOpenBriefingLength = 400;
 
-/** An exercise or an emergency: the clock, this person's step, all steps, and what happened. */
+/** Shows an exercise or a real emergency: the clock, the user's own steps, all steps and the timeline. */
 export function EventCourse({ record }: SectionProps) {
   const t = useText();
   const now = useNow();
@@ -36,13 +36,16 @@ export function EventCourse({ record }: SectionProps) {
         <div>
           <EventClock event={event} />
           {briefing !== '' && (
-            <details className={classes.briefing} open={event.ended === undefined && briefing.length < briefingOpenMax}>
+            <details
+              className={classes.briefing}
+              open={event.ended === undefined && briefing.length < maxOpenBriefingLength}
+            >
               <summary>{t.plans.briefing}</summary>
               <Html html={briefing} />
             </details>
           )}
           {event.ended === undefined ? (
-            <Yours id={record.id} event={event} />
+            <MySteps id={record.id} event={event} />
           ) : (
             <Afterwards id={record.id} event={event} />
           )}
@@ -65,22 +68,22 @@ export function EventCourse({ record }: SectionProps) {
   );
 }
 
-const cardsMax = 3;
+const maxCards = 3;
 
-function Yours({ id, event }: { id: string; event: EventView }) {
+function MySteps({ id, event }: { id: string; event: EventView }) {
   const t = useText();
   const language = useLanguage();
   const now = useNow();
   const edits = useRecordEdits(event.records.find(({ status }) => status === 'active')?.id ?? id);
-  // A step that nobody has is everybody's.
-  const own = (standing: string) =>
-    event.steps.filter((step) => step.standing === standing && (step.mine || step.people.length === 0));
+  // An unassigned step counts as everybody's.
+  const myStepsWithStatus = (status: string) =>
+    event.steps.filter((step) => step.standing === status && (step.mine || step.people.length === 0));
   const disputed = event.steps.filter((step) => step.given.length > 1);
-  const inHand = [...disputed, ...own('begun'), ...own('ready')].slice(0, cardsMax);
-  const [next] = own('waiting').sort((a, b) => a.begin - b.begin);
+  const currentSteps = [...disputed, ...myStepsWithStatus('begun'), ...myStepsWithStatus('ready')].slice(0, maxCards);
+  const [next] = myStepsWithStatus('waiting').sort((a, b) => a.begin - b.begin);
   return (
     <Section title={t.plans.yours} action={<Link to="/continuity/contacts">{t.continuity.ways.contacts}</Link>}>
-      {inHand.map((step, i) => (
+      {currentSteps.map((step, i) => (
         <StepCard key={step.key} event={id} step={step} keyboard={i === 0} />
       ))}
       {event.open === 0 && (
@@ -95,7 +98,7 @@ function Yours({ id, event }: { id: string; event: EventView }) {
           </Button>
         </Group>
       )}
-      {event.open > 0 && inHand.length === 0 && (
+      {event.open > 0 && currentSteps.length === 0 && (
         <div>
           {t.plans.nothingYours}{' '}
           {next !== undefined && t.plans.nextYours(next.title, clockTime(afterStart(event, next.begin), now, language))}

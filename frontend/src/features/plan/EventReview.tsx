@@ -13,14 +13,14 @@ import { numberOf, RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import { savePaper } from '@/records/pdf/savePdf';
 
-/** What was late in an event that is over, and the way from there to doing it better. */
+/** Lists the steps that were late in a finished event and offers to create an improvement task for each. */
 export function Afterwards({ id, event }: { id: string; event: EventView }) {
   const t = useText();
   const language = useLanguage();
   const late = event.steps.filter((step) => step.late > 0);
   const name = event.records
     .slice(0, 1)
-    .map((one) => `${numberOf(one)} ${one.title}`)
+    .map((record) => `${numberOf(record)} ${record.title}`)
     .join();
   return (
     <Section
@@ -44,19 +44,19 @@ export function Afterwards({ id, event }: { id: string; event: EventView }) {
 function LateStep({ id, event, step }: { id: string; event: EventView; step: CourseStep }) {
   const t = useText();
   const title = t.plans.improvement(step.title);
-  const made = useQuery(queries.tasks(id)).data?.tasks.find((task) => task.title === title);
-  const why = [
+  const existingTask = useQuery(queries.tasks(id)).data?.tasks.find((task) => task.title === title);
+  const reason = [
     t.plans.lateBy(minutesText(step.late)),
     step.begin > step.ready && t.plans.layWaiting(minutesText(step.begin - step.ready)),
     ...(event.timeline ?? []).filter((line) => line.step === step.number).map((line) => line.text),
   ]
     .filter(Boolean)
     .join(' · ');
-  const improving = useMutation({
+  const createTask = useMutation({
     mutationFn: () =>
       api.create('task', {
         id: newId(),
-        fields: { title, description: why, task_for: id, assignee: step.people[0]?.id ?? null },
+        fields: { title, description: reason, task_for: id, assignee: step.people[0]?.id ?? null },
       }),
     onError: toastError,
   });
@@ -64,21 +64,21 @@ function LateStep({ id, event, step }: { id: string; event: EventView; step: Cou
     <li>
       <div className={shared.wide}>
         {step.title}
-        <div className="muted">{why}</div>
+        <div className="muted">{reason}</div>
       </div>
-      {made === undefined ? (
+      {existingTask === undefined ? (
         <Button
           size="compact-sm"
           variant="default"
-          disabled={improving.isPending || improving.isSuccess}
+          disabled={createTask.isPending || createTask.isSuccess}
           onClick={() => {
-            improving.mutate();
+            createTask.mutate();
           }}
         >
           {t.plans.improve}
         </Button>
       ) : (
-        <RecordLink record={made}>{numberOf(made)}</RecordLink>
+        <RecordLink record={existingTask}>{numberOf(existingTask)}</RecordLink>
       )}
     </li>
   );

@@ -4,26 +4,26 @@ import { minutesText } from '@/lib/time';
 import { useText } from '@/state/language';
 import classes from './plan.module.css';
 
-interface ChartProps {
+interface GanttChartProps {
   course: { steps: readonly CourseStep[]; rto: number };
-  /** minutes since the start, while it runs */
+  /** Minutes since the start, while the event is running. */
   now?: number | undefined;
   marks?: (step: CourseStep) => ReactNode;
   below: (step: CourseStep) => ReactNode;
   onChoose: (step: CourseStep) => void;
 }
 
-/** An objective that lies further away than so many times the plan would squeeze its bars. */
-const objectiveReach = 2;
+/** The axis extends to the RTO only if that is within this multiple of the plan's duration. Otherwise the bars would be squeezed. */
+const maxRtoRatio = 2;
 
-/** The steps as bars along the time. All that the bars show stands in words beside them. */
-export function Chart({ course: { steps, rto }, now, marks, below, onChoose }: ChartProps) {
+/** Draws the steps as bars on a time axis. Everything that the bars show is also given as text. */
+export function Chart({ course: { steps, rto }, now, marks, below, onChoose }: GanttChartProps) {
   const t = useText();
   const end = Math.max(1, ...steps.map((step) => step.end));
-  const span = rto <= end * objectiveReach ? Math.max(end, rto) : end;
-  const share = (minutes: number) => `${String((100 * Math.min(Math.max(minutes, 0), span)) / span)}%`;
+  const span = rto <= end * maxRtoRatio ? Math.max(end, rto) : end;
+  const toPercent = (minutes: number) => `${String((100 * Math.min(Math.max(minutes, 0), span)) / span)}%`;
   const facts = (step: CourseStep) => [
-    step.people.map((one) => one.title).join(', ') || step.role?.role.title,
+    step.people.map((person) => person.title).join(', ') || step.role?.role.title,
     minutesText(step.standing === 'done' ? step.end - step.begin : step.minutes),
     step.after.length > 0 && t.plans.after(step.after.join(', ')),
     step.answers.length > 0 && [t.plans.decision, step.given.join(' / ')].filter(Boolean).join(': '),
@@ -63,10 +63,10 @@ export function Chart({ course: { steps, rto }, now, marks, below, onChoose }: C
                   className={classes.bar}
                   data-critical={step.slack === 0}
                   data-standing={step.standing}
-                  style={{ left: share(step.begin), width: share(step.end - step.begin) }}
+                  style={{ left: toPercent(step.begin), width: toPercent(step.end - step.begin) }}
                 />
-                {rto > 0 && rto <= span && <span className={classes.objective} style={{ left: share(rto) }} />}
-                {now !== undefined && <span className={classes.now} style={{ left: share(now) }} />}
+                {rto > 0 && rto <= span && <span className={classes.objective} style={{ left: toPercent(rto) }} />}
+                {now !== undefined && <span className={classes.now} style={{ left: toPercent(now) }} />}
               </span>
             </button>
             {below(step)}

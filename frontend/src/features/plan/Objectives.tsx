@@ -9,23 +9,23 @@ import { RecordLink } from '@/records/links';
 import { Mark } from '@/ui/badges';
 import { Section } from '@/ui/page';
 
-const against = (t: Catalogue, actual: number, objective: number): string =>
+const describeMargin = (t: Catalogue, actual: number, objective: number): string =>
   actual > objective
     ? t.plans.missed(minutesText(actual - objective))
     : t.plans.reached(minutesText(objective - actual));
 
-/** The objective of a plan or an event, with how its time stands to it. */
+/** Returns the RTO of a plan or event as a metric, with the margin by which the recovery time meets or misses it. */
 export function objectiveFigure(t: Catalogue, { recovery, rto }: { recovery: number; rto: number }): Figure {
   if (rto === 0) return { label: t.continuity.objective, value: '–' };
   return {
     label: t.continuity.objective,
     value: minutesText(rto),
-    hint: against(t, recovery, rto),
+    hint: describeMargin(t, recovery, rto),
     bad: recovery > rto,
   };
 }
 
-/** When each service is back, against what is promised for it. */
+/** Compares each service's recovery time and data loss with its RTO and RPO. */
 export function ServicesBack({
   services,
   dataLost,
@@ -34,7 +34,7 @@ export function ServicesBack({
   dataLost?: number | undefined;
 }) {
   const t = useText();
-  const held = (actual: number | undefined, objective: number | undefined) => {
+  const objectiveCell = (actual: number | undefined, objective: number | undefined) => {
     if (objective === undefined) return '–';
     if (actual === undefined) return minutesText(objective);
     const missed = actual > objective;
@@ -42,7 +42,7 @@ export function ServicesBack({
       <Mark
         tone={missed ? 'bad' : 'good'}
         icon={missed ? IconAlertTriangle : IconCheck}
-        label={`${minutesText(objective)} (${against(t, actual, objective)})`}
+        label={`${minutesText(objective)} (${describeMargin(t, actual, objective)})`}
         wrap
       />
     );
@@ -63,8 +63,8 @@ export function ServicesBack({
           cells: [
             <RecordLink key="service" record={service} />,
             minutesText(back),
-            held(back, rto === 0 ? undefined : rto),
-            held(dataLost, rpo),
+            objectiveCell(back, rto === 0 ? undefined : rto),
+            objectiveCell(dataLost, rpo),
           ],
         }))}
       />

@@ -18,18 +18,18 @@ import { Chart } from './GanttChart';
 import { objectiveFigure, ServicesBack } from './Objectives';
 import { StepDialog } from './StepDialog';
 
-/** A plan as it would run, what is wrong with it, and the way to start it. */
+/** Shows a plan's projected schedule and its validation findings, with buttons to edit its steps and start it. */
 export function PlanCourse({ record }: SectionProps) {
   const t = useText();
   const { data } = useQuery(continuityQueries.plan(record.id));
-  const may = useKind('plan_step').detail?.may.create === true;
+  const canAddStep = useKind('plan_step').detail?.may.create === true;
   const [editing, setEditing] = useState<{ step?: string } | null>(null);
   const add = () => {
     setEditing({});
   };
-  useShortcuts(may ? [{ keys: 'a', label: t.plans.addStep, group: 'ticket', run: add }] : []);
+  useShortcuts(canAddStep ? [{ keys: 'a', label: t.plans.addStep, group: 'ticket', run: add }] : []);
   if (data === undefined) return null;
-  const unseen = data.own.filter(({ id }) => !data.steps.some((step) => step.own === id));
+  const unscheduledSteps = data.own.filter(({ id }) => !data.steps.some((step) => step.own === id));
   return (
     <div>
       {data.steps.length > 0 && (
@@ -41,7 +41,7 @@ export function PlanCourse({ record }: SectionProps) {
       <Section
         title={t.plans.steps}
         action={
-          may && (
+          canAddStep && (
             <Button size="compact-sm" variant="default" onClick={add}>
               {t.plans.addStep}
             </Button>
@@ -87,7 +87,7 @@ export function PlanCourse({ record }: SectionProps) {
             )
           }
         />
-        {unseen.map(({ id, title }) => (
+        {unscheduledSteps.map(({ id, title }) => (
           <Button
             key={id}
             size="compact-sm"

@@ -30,30 +30,31 @@ import classes from './plan.module.css';
 interface StepCardProps {
   event: string;
   step: CourseStep;
-  /** b and d are its keys */
+  /** Enables the shortcuts b (begin) and d (done) for this step. */
   keyboard?: boolean;
 }
 
-/** One step of an event: how it is done, whom to call, and the buttons that say how far it is. */
+/** One step of a running event: its instructions, its contacts and the buttons that record progress. */
 export function StepCard({ event, step, keyboard = false }: StepCardProps) {
   const t = useText();
   const client = useQueryClient();
   const note = useDraftText(`${event}/tick-${step.key.replace(/.*\//, '')}`, '');
-  const [earlier, setEarlier] = useState<string | null>(null);
+  const [backdatedTo, setBackdatedTo] = useState<string | null>(null);
   const [who, setWho] = useState<{ id: string; title: string } | undefined>(step.people[0]);
-  const ticking = useMutation({
+  const recordProgress = useMutation({
     mutationFn: (tick: NewTick) => continuityApi.recordStep(event, tick),
     onSuccess: (view) => {
       note.set('');
-      setEarlier(null);
+      setBackdatedTo(null);
       client.setQueryData(continuityQueries.event(event).queryKey, view);
     },
     onError: toastError,
   });
-  const say = (what: NewTick['what'], answer = '') => {
-    const typed = fromLocalInput(earlier ?? '');
-    const at = typed === null ? {} : { at: typed.toISOString(), ...(who && { by: who.id }) };
-    if (!ticking.isPending) ticking.mutate({ id: newId(), step: step.key, what, answer, text: note.text, ...at });
+  const submitProgress = (what: NewTick['what'], answer = '') => {
+    const backdated = fromLocalInput(backdatedTo ?? '');
+    const at = backdated === null ? {} : { at: backdated.toISOString(), ...(who && { by: who.id }) };
+    if (!recordProgress.isPending)
+      recordProgress.mutate({ id: newId(), step: step.key, what, answer, text: note.text, ...at });
   };
   const action = (what: NewTick['what'], key = '', answer = '') => ({
     what,
@@ -61,18 +62,18 @@ export function StepCard({ event, step, keyboard = false }: StepCardProps) {
     label: answer || t.plans.actions[what],
     group: 'ticket' as const,
     run: () => {
-      say(what, answer);
+      submitProgress(what, answer);
     },
   });
-  const finishing =
+  const finishActions =
     step.answers.length === 0 ? [action('done', 'd')] : step.answers.map((answer) => action('done', '', answer));
   const actions = [
     ...(isOpen(step) && !(step.standing === 'begun' && step.mine) ? [action('begun', 'b')] : []),
-    ...(step.standing === 'done' ? [] : finishing),
+    ...(step.standing === 'done' ? [] : finishActions),
     ...(isOpen(step) ? [action('skipped')] : []),
     ...(step.standing === 'ready' || step.standing === 'waiting' ? [] : [action('reopened')]),
   ];
-  useShortcuts(actions.filter((one) => one.keys !== ''));
+  useShortcuts(actions.filter((stepAction) => stepAction.keys !== ''));
   return (
     <div className={classes.card} role="group" aria-label={step.title}>
       <h3>
@@ -84,23 +85,25 @@ export function StepCard({ event, step, keyboard = false }: StepCardProps) {
       </Group>
       <Instructions step={step} />
       <Group gap="xs">
-        {actions.map((one, i) => (
+        {actions.map((stepAction, i) => (
           <Button
-            key={one.what + one.label}
-            variant={i === 0 && isOpen(step) && one.label === t.plans.actions[one.what] ? 'filled' : 'default'}
-            rightSection={one.keys !== '' && <Kbd aria-hidden>{one.keys}</Kbd>}
+            key={stepAction.what + stepAction.label}
+            variant={
+              i === 0 && isOpen(step) && stepAction.label === t.plans.actions[stepAction.what] ? 'filled' : 'default'
+            }
+            rightSection={stepAction.keys !== '' && <Kbd aria-hidden>{stepAction.keys}</Kbd>}
             onClick={(click) => {
-              if (!isRepeated(click)) one.run();
+              if (!isRepeated(click)) stepAction.run();
             }}
           >
-            {one.label}
+            {stepAction.label}
           </Button>
         ))}
-        {earlier === null ? (
+        {backdatedTo === null ? (
           <Button
             variant="subtle"
             onClick={() => {
-              setEarlier(toLocalInput(new Date()));
+              setBackdatedTo(toLocalInput(new Date()));
             }}
           >
             {t.plans.earlier}
@@ -109,14 +112,14 @@ export function StepCard({ event, step, keyboard = false }: StepCardProps) {
           <TextInput
             type="datetime-local"
             aria-label={t.plans.when}
-            value={earlier}
-            onChange={(typed) => {
-              setEarlier(typed.currentTarget.value);
+            value={backdatedTo}
+            onChange={(input) => {
+              setBackdatedTo(input.currentTarget.value);
             }}
           />
         )}
       </Group>
-      {earlier !== null && (
+      {backdatedTo !== null && (
         <RefInput
           target="person"
           label={t.plans.who}
@@ -128,9 +131,9 @@ export function StepCard({ event, step, keyboard = false }: StepCardProps) {
         />
       )}
       <form
-        onSubmit={(sent) => {
-          sent.preventDefault();
-          say('noted');
+        onSubmit={(submitEvent) => {
+          submitEvent.preventDefault();
+          submitProgress('noted');
         }}
       >
         <Group gap="xs">
@@ -139,8 +142,8 @@ export function StepCard({ event, step, keyboard = false }: StepCardProps) {
             aria-label={t.plans.note}
             placeholder={t.plans.note}
             value={note.text}
-            onChange={(typed) => {
-              note.set(typed.currentTarget.value);
+            onChange={(input) => {
+              note.set(input.currentTarget.value);
             }}
           />
           <Button type="submit" variant="default" disabled={note.text.trim() === ''}>
@@ -179,7 +182,7 @@ function Instructions({ step }: { step: CourseStep }) {
   );
 }
 
-const looks = {
+const statusBadges = {
   waiting: { tone: 'idle', icon: IconHourglass },
   ready: { tone: 'accent', icon: IconCircle },
   begun: { tone: 'busy', icon: IconProgress },
@@ -187,12 +190,12 @@ const looks = {
   left_out: { tone: 'idle', icon: IconMinus },
 } as const;
 
-/** How far a step is, and what is amiss with it. */
+/** Shows a step's status and any warnings: late, passed to the deputy, or decided differently by several people. */
 export function StepMarks({ step }: { step: CourseStep }) {
   const t = useText();
   return (
     <>
-      <Mark {...looks[step.standing]} label={t.plans.standings[step.standing]} />
+      <Mark {...statusBadges[step.standing]} label={t.plans.standings[step.standing]} />
       {step.late > 0 && <Mark tone="bad" icon={IconClock} label={t.plans.lateBy(minutesText(step.late))} />}
       {step.toDeputy && <Mark tone="risk" icon={IconArrowsExchange} label={t.plans.toDeputy} wrap />}
       {step.given.length > 1 && <Mark tone="risk" icon={IconGitMerge} label={t.plans.disputed} wrap />}

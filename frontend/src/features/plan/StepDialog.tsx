@@ -26,10 +26,18 @@ interface StepProps {
   close: () => void;
 }
 
-const usualMinutes = 15;
-const seldom = ['step_answers', 'if_decision', 'if_answer', 'step_runbook', 'step_contacts', 'includes', 'restores'];
+const defaultMinutes = 15;
+const advancedFields = [
+  'step_answers',
+  'if_decision',
+  'if_answer',
+  'step_runbook',
+  'step_contacts',
+  'includes',
+  'restores',
+];
 
-/** Writes a new step of a plan, or changes one. */
+/** Creates or edits a step of a plan. */
 export function StepDialog({ step, ...props }: StepProps & { step: string | undefined }) {
   const t = useText();
   const { data } = useQuery({ ...queries.basicRecord(step ?? ''), enabled: step !== undefined });
@@ -44,26 +52,26 @@ export function StepDialog({ step, ...props }: StepProps & { step: string | unde
 function StepForm({ plan, step, own, close }: StepProps & { step: RecordView | undefined }) {
   const t = useText();
   const meta = useMeta();
-  const defined = useKind('plan_step').detail?.fields ?? [];
+  const fieldDefinitions = useKind('plan_step').detail?.fields ?? [];
   const runbooks = useQuery(continuityQueries.runbooks()).data?.runbooks ?? [];
   const others = own.filter(({ id }) => id !== step?.id);
   const draft = useStepDraft(plan, step, {
-    step_minutes: usualMinutes,
+    step_minutes: defaultMinutes,
     step_after: others.slice(-1).map(({ id }) => id),
   });
   const edits = useRecordEdits(step?.id ?? '');
-  const [unfolded, setUnfolded] = useState(() =>
-    seldom.some((name) => !isEmpty({ value: draft.values[name] ?? null })),
+  const [showAdvanced, setShowAdvanced] = useState(() =>
+    advancedFields.some((name) => !isEmpty({ value: draft.values[name] ?? null })),
   );
   const [error, setError] = useState<unknown>(null);
-  const awaited = useTitles(
-    asList(draft.values['step_after'] ?? null).filter((id) => !others.some((one) => one.id === id)),
+  const archivedPredecessors = useTitles(
+    asList(draft.values['step_after'] ?? null).filter((id) => !others.some((other) => other.id === id)),
   );
   const asChoice = ({ id, title }: { id: string; title: string }): Choice => ({ key: id, label: title });
   const choices: Record<string, Choice[]> = {
     step_after: [
       ...others.map(asChoice),
-      ...[...awaited].map(([key, title]) => ({ key, label: `${title} (${t.common.archived})` })),
+      ...[...archivedPredecessors].map(([key, title]) => ({ key, label: `${title} (${t.common.archived})` })),
     ],
     if_decision: others
       .filter(({ id, answers }) => answers.length > 0 || id === draft.values['if_decision'])
@@ -76,7 +84,7 @@ function StepForm({ plan, step, own, close }: StepProps & { step: RecordView | u
   };
   const hints: Record<string, string> = t.plans.hints;
   const input = (name: string) => {
-    const field = defined.find((one) => one.name === name);
+    const field = fieldDefinitions.find((definition) => definition.name === name);
     const offered = choices[name];
     if (field === undefined || offered?.length === 0) return null;
     const spec = {
@@ -98,9 +106,9 @@ function StepForm({ plan, step, own, close }: StepProps & { step: RecordView | u
     );
   };
   const submission = useSubmission(async () => {
-    const unfinished = fieldLeftOpen();
-    if (unfinished === null) await draft.save().then(close, setError);
-    else unfinished.focus();
+    const inputToFocus = fieldLeftOpen();
+    if (inputToFocus === null) await draft.save().then(close, setError);
+    else inputToFocus.focus();
   });
   const failure = describeError(error);
   return (
@@ -112,14 +120,21 @@ function StepForm({ plan, step, own, close }: StepProps & { step: RecordView | u
       }}
     >
       <Stack gap="sm">
-        {['title', 'step_minutes', 'step_role', 'step_after', 'description', ...(unfolded ? seldom : [])].map(input)}
-        {!unfolded && (
+        {[
+          'title',
+          'step_minutes',
+          'step_role',
+          'step_after',
+          'description',
+          ...(showAdvanced ? advancedFields : []),
+        ].map(input)}
+        {!showAdvanced && (
           <Button
             variant="subtle"
             size="compact-sm"
             mr="auto"
             onClick={() => {
-              setUnfolded(true);
+              setShowAdvanced(true);
             }}
           >
             {t.plans.more}

@@ -8,7 +8,7 @@ import { numberOf, RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import { MorePart, usePart } from '@/ui/ShowMore';
 
-/** What everybody did, on whichever laptop, the newest first. */
+/** Lists the actions recorded for an event on all devices, newest first. */
 export function Timeline({ id, event }: { id: string; event: EventView }) {
   const t = useText();
   const language = useLanguage();
@@ -19,9 +19,9 @@ export function Timeline({ id, event }: { id: string; event: EventView }) {
       {event.records.length > 1 && (
         <Group gap="xs" mb="xs">
           <span className="muted">{t.plans.together}</span>
-          {event.records.map((one) => (
-            <RecordLink key={one.id} record={one}>
-              {numberOf(one)}
+          {event.records.map((record) => (
+            <RecordLink key={record.id} record={record}>
+              {numberOf(record)}
             </RecordLink>
           ))}
         </Group>

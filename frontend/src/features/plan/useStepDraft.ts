@@ -8,21 +8,21 @@ import { useDraft } from '@/state/drafts';
 import { fieldNamed } from '@/records/page/RecordPage';
 
 interface Draft {
-  /** of a new step, so that a second try makes no second one */
+  /** The id for a new step. It is generated once, so that a retry creates no duplicate. */
   id: string;
   values: Values;
   names: Record<string, string>;
-  /** what each field showed when it was first changed here: what others write later becomes a conflict */
+  /** Each field's baseline at its first edit here, so that later edits by others are detected as conflicts. */
   before: Record<string, Baseline>;
 }
 
-const untouched: Draft = { id: '', values: {}, names: {}, before: {} };
+const emptyDraft: Draft = { id: '', values: {}, names: {}, before: {} };
 const isDraft = (value: unknown): value is Draft =>
   typeof value === 'object' && value !== null && 'before' in value && 'values' in value;
 
-/** What is typed of a step, new or known, and the way to save it. */
+/** Holds the unsaved values of a new or existing plan step and saves them. */
 export function useStepDraft(plan: string, step: RecordView | undefined, initial: Values) {
-  const [draft, setDraft, drop] = useDraft(`${step?.id ?? plan}/step`, untouched, isDraft);
+  const [draft, setDraft, drop] = useDraft(`${step?.id ?? plan}/step`, emptyDraft, isDraft);
   const field = (name: string): FieldView | undefined => step && fieldNamed(step, name);
   const values: Values = {
     ...(step === undefined ? initial : Object.fromEntries(step.fields.map(({ name, value }) => [name, value]))),
@@ -42,12 +42,12 @@ export function useStepDraft(plan: string, step: RecordView | undefined, initial
       });
     },
     save: async () => {
-      const changes = (step?.fields ?? []).flatMap((one) =>
-        mutationsFor(one, draft.before[one.name] ?? one, values[one.name] ?? null),
+      const mutations = (step?.fields ?? []).flatMap((stepField) =>
+        mutationsFor(stepField, draft.before[stepField.name] ?? stepField, values[stepField.name] ?? null),
       );
       if (step === undefined)
         await api.create('plan_step', { id: draft.id || newId(), fields: { ...values, of_plan: plan } });
-      else if (changes.length > 0) await api.edit(step.id, { action: 'edit', changes });
+      else if (mutations.length > 0) await api.edit(step.id, { action: 'edit', changes: mutations });
       drop();
     },
   };

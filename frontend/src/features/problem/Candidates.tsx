@@ -19,7 +19,7 @@ import classes from './problem.module.css';
 
 const knownErrors = { view: 'all', filter: ['known_error:yes'] };
 
-/** The ways from the list of problems to the known errors, ended or not, and to what may become a problem, where there is something. */
+/** The links beside the problem list: to all known errors, open or closed, and to the problem candidates if there are any. */
 export function BesideProblems() {
   const t = useText();
   const { data = [] } = useQuery(queries.problemCandidates());
@@ -37,7 +37,7 @@ export function BesideProblems() {
   );
 }
 
-/** Groups of similar incidents behind which a problem is likely. */
+/** Lists groups of similar incidents that probably have a common cause. */
 export function CandidatesScreen() {
   const t = useText();
   const query = useQuery(queries.problemCandidates());
@@ -51,7 +51,7 @@ export function CandidatesScreen() {
             <>
               <p className="muted">{t.problems.candidatesHint}</p>
               {groups.map((group) => (
-                <Group key={group.incidents[0]?.id} group={group} />
+                <CandidateGroup key={group.incidents[0]?.id} group={group} />
               ))}
             </>
           )
@@ -61,20 +61,20 @@ export function CandidatesScreen() {
   );
 }
 
-function Group({ group }: { group: Candidate }) {
+function CandidateGroup({ group }: { group: Candidate }) {
   const t = useText();
   const client = useQueryClient();
   const navigate = useNavigate();
   const pathOf = usePathOf();
   const [busy, setBusy] = useState(false);
   const title = t.problems.group(group.incidents.length, group.service?.title ?? '', group.words.join(' '));
-  const make = async () => {
+  const createProblem = async () => {
     setBusy(true);
     try {
-      const made = await api.createProblem(group.incidents.map((incident) => incident.id));
-      updateCachedRecord(client, made);
-      toast({ tone: 'good', sentence: t.problems.made(made.title) });
-      await navigate({ to: pathOf(made) });
+      const problem = await api.createProblem(group.incidents.map((incident) => incident.id));
+      updateCachedRecord(client, problem);
+      toast({ tone: 'good', sentence: t.problems.made(problem.title) });
+      await navigate({ to: pathOf(problem) });
     } catch (error) {
       toastError(error);
       setBusy(false);
@@ -87,7 +87,7 @@ function Group({ group }: { group: Candidate }) {
         <span className="faint">
           <Ago at={group.to} />
         </span>
-        <Button size="compact-sm" loading={busy} onClick={() => void make()}>
+        <Button size="compact-sm" loading={busy} onClick={() => void createProblem()}>
           {t.problems.make}
         </Button>
       </div>

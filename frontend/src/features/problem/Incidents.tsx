@@ -18,7 +18,7 @@ import { numberOf } from '@/records/links';
 import { MarkdownEditor } from '@/records/fields/MarkdownEditor';
 import classes from './problem.module.css';
 
-/** What can be done for all open incidents of a problem at once. The incidents themselves stand among its links. */
+/** Offers bulk actions for a problem's open incidents. The incidents themselves are listed among its links. */
 export function Incidents({ record }: SectionProps) {
   const t = useText();
   const navigate = useNavigate();
@@ -28,9 +28,9 @@ export function Incidents({ record }: SectionProps) {
   const incidents = (data?.links ?? []).filter((link) => link.as === 'causes').map((link) => link.record);
   const open = incidents.filter((incident) => incident.statusPhase === 'open' || incident.statusPhase === 'paused');
   const workaround = record.fields.find((field) => field.name === 'workaround')?.value;
-  const written = typeof workaround === 'string' ? workaround : '';
-  // Whoever came from an incident goes back to it.
-  const from = recent.find((one) => incidents.some((incident) => incident.id === one.id));
+  const workaroundText = typeof workaround === 'string' ? workaround : '';
+  // The shortcut leads back to the most recently opened of these incidents.
+  const from = recent.find((opened) => incidents.some((incident) => incident.id === opened.id));
   const first = incidents.find((incident) => incident.id === from?.id) ?? incidents[0];
   useShortcuts(
     first === undefined
@@ -47,32 +47,36 @@ export function Incidents({ record }: SectionProps) {
   if (data === undefined) return null;
   if (incidents.length === 0) return <p className="faint">{t.problems.noIncidents}</p>;
   if (open.length === 0) return null;
-  return <Workaround problem={record.id} text={written} />;
+  return <SendWorkaround problem={record.id} text={workaroundText} />;
 }
 
-/** Tells the callers of all open incidents what helps, after a look at how it reads and whom it reaches. */
-function Workaround({ problem, text }: { problem: string; text: string }) {
+/** Sends the workaround to the requesters of the open incidents, after a preview of the text and the recipients. */
+function SendWorkaround({ problem, text }: { problem: string; text: string }) {
   const t = useText();
   const client = useQueryClient();
   const [busy, setBusy] = useState(false);
-  const [looking, setLooking] = useState(false);
+  const [previewing, setPreviewing] = useState(false);
   const [typed, setTyped] = useState<string | null>(null);
-  const [left, setLeft] = useState<readonly string[]>([]);
+  const [excluded, setExcluded] = useState<readonly string[]>([]);
   const { data } = useQuery(queries.workaround(problem, text));
   const count = data?.to.length ?? 0;
-  const look = () => {
-    setLooking(true);
+  const openPreview = () => {
+    setPreviewing(true);
   };
-  useShortcuts(text === '' || count === 0 ? [] : [{ keys: '', label: t.problems.send, group: 'ticket', run: look }]);
+  useShortcuts(
+    text === '' || count === 0 ? [] : [{ keys: '', label: t.problems.send, group: 'ticket', run: openPreview }],
+  );
   if (data === undefined) return null;
   if (count === 0) return <p className="faint">{t.problems.told(data.told)}</p>;
-  const words = typed ?? text;
-  const goesTo = data.to.filter(({ incident }) => !left.includes(incident.id)).map(({ incident }) => incident.id);
+  const message = typed ?? text;
+  const selectedIncidents = data.to
+    .filter(({ incident }) => !excluded.includes(incident.id))
+    .map(({ incident }) => incident.id);
   const send = async () => {
     setBusy(true);
     try {
-      const { told } = await api.sendWorkaround(problem, { text: words, incidents: goesTo });
-      setLooking(false);
+      const { told } = await api.sendWorkaround(problem, { text: message, incidents: selectedIncidents });
+      setPreviewing(false);
       setTyped(null);
       toast({ tone: 'good', sentence: t.problems.sent(told) });
       void client.invalidateQueries({ queryKey: keys.tickets });
@@ -90,31 +94,31 @@ function Workaround({ problem, text }: { problem: string; text: string }) {
           variant="default"
           leftSection={<IconSpeakerphone size={15} stroke={1.5} />}
           disabled={text === ''}
-          onClick={look}
+          onClick={openPreview}
         >
           {t.problems.send}
         </Button>
       </Tooltip>
       <span className="muted">{t.problems.sendHint(count)}</span>
       <Dialog
-        opened={looking}
+        opened={previewing}
         onClose={() => {
-          setLooking(false);
+          setPreviewing(false);
         }}
         title={t.problems.sendTitle}
         size="lg"
       >
-        <MarkdownEditor label={t.problems.words} showLabel value={words} onChange={setTyped} minRows={3} />
+        <MarkdownEditor label={t.problems.words} showLabel value={message} onChange={setTyped} minRows={3} />
         <ul className={classes.callers}>
           {data.to.map(({ incident, caller }) => (
             <li key={incident.id}>
               <Checkbox
                 size="xs"
                 label={`${caller} · ${numberOf(incident)} ${incident.title}`}
-                checked={!left.includes(incident.id)}
+                checked={!excluded.includes(incident.id)}
                 onChange={({ currentTarget }) => {
-                  const others = left.filter((id) => id !== incident.id);
-                  setLeft(currentTarget.checked ? others : [...others, incident.id]);
+                  const others = excluded.filter((id) => id !== incident.id);
+                  setExcluded(currentTarget.checked ? others : [...others, incident.id]);
                 }}
               />
             </li>
@@ -125,10 +129,10 @@ function Workaround({ problem, text }: { problem: string; text: string }) {
           <Button
             data-autofocus
             loading={busy}
-            disabled={goesTo.length === 0 || words.trim() === ''}
+            disabled={selectedIncidents.length === 0 || message.trim() === ''}
             onClick={() => void send()}
           >
-            {t.problems.sendTo(goesTo.length)}
+            {t.problems.sendTo(selectedIncidents.length)}
           </Button>
         </Group>
       </Dialog>

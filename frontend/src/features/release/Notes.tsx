@@ -7,20 +7,20 @@ import { useLanguage, useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import type { SectionProps } from '@/records/feature';
 
-/** Offers to write the notes of a release from what it contains, as long as there are none. */
+/** Offers to generate release notes from a release's changes and fixes, as long as it has no notes. */
 export function Notes({ record, edits }: SectionProps) {
   const t = useText();
   const language = useLanguage();
   const client = useQueryClient();
   const [busy, setBusy] = useState(false);
-  const field = (name: string) => record.fields.find((one) => one.name === name);
+  const field = (name: string) => record.fields.find((candidate) => candidate.name === name);
   const notes = field('release_notes');
-  const contains = ['changes', 'fixes'].some((name) => {
-    const held = field(name)?.value;
-    return Array.isArray(held) && held.length > 0;
+  const hasContents = ['changes', 'fixes'].some((name) => {
+    const value = field(name)?.value;
+    return Array.isArray(value) && value.length > 0;
   });
-  if (notes === undefined || notes.readOnly || !contains || (notes.value ?? '') !== '') return null;
-  const write = async () => {
+  if (notes === undefined || notes.readOnly || !hasContents || (notes.value ?? '') !== '') return null;
+  const generate = async () => {
     setBusy(true);
     try {
       const { notes: text } = await client.fetchQuery({
@@ -38,7 +38,7 @@ export function Notes({ record, edits }: SectionProps) {
   };
   return (
     <p>
-      <Button size="compact-sm" variant="light" loading={busy} onClick={() => void write()}>
+      <Button size="compact-sm" variant="light" loading={busy} onClick={() => void generate()}>
         {t.releases.write}
       </Button>{' '}
       <span className="muted">{t.releases.writeHint}</span>

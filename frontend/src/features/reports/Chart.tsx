@@ -12,21 +12,21 @@ export interface ChartProps {
   report: Report;
   question: ReportQuery;
   table?: boolean;
-  /** it has the width of the screen */
+  /** Whether the chart has the full width of the screen. */
   wide?: boolean;
 }
 
-/** A chart is one stop of the Tab key; arrows go from bar to bar. */
-function step(event: KeyboardEvent<HTMLElement>) {
-  const own = event.currentTarget.parentElement;
-  const { previousElementSibling: before, nextElementSibling: after } = own ?? {};
+/** Moves the focus between bars with the arrow keys. The chart as a whole is one tab stop. */
+function moveFocus(event: KeyboardEvent<HTMLElement>) {
+  const item = event.currentTarget.parentElement;
+  const { previousElementSibling: before, nextElementSibling: after } = item ?? {};
   const next = { ArrowLeft: before, ArrowUp: before, ArrowRight: after, ArrowDown: after }[event.key];
   if (next === undefined) return;
   event.preventDefault();
   next?.querySelector('a')?.focus();
 }
 
-/** Bars from zero. Each is a link to its records, and says its own name and value. */
+/** Draws a report as a zero-based bar chart or a table. Each bar is labelled and links to its records. */
 export function Chart({ report, question, table = false, wide = false }: ChartProps) {
   const t = useText();
   const part = usePart(report.rows, wide ? 20 : 6);
@@ -69,24 +69,28 @@ export function Chart({ report, question, table = false, wide = false }: ChartPr
         {more}
       </>
     );
-  const top = Math.max(report.rowUnit === 'percent' ? 100 : 0, ...rows.map(({ value }) => value ?? 0)) || 1;
-  const short = (label: string) => (report.ordered ? label.replace(/^\d{4}-(?=W|\d\d-)/, '') : t.common.word(label));
+  const axisMax = Math.max(report.rowUnit === 'percent' ? 100 : 0, ...rows.map(({ value }) => value ?? 0)) || 1;
+  const shortLabel = (label: string) =>
+    report.ordered ? label.replace(/^\d{4}-(?=W|\d\d-)/, '') : t.common.word(label);
   const longest = (texts: string[]) => Math.max(...texts.map(({ length }) => length)) + 1;
-  // Columns have room for so many letters. Where not all words fit, the extremes come first; the others are shown on pointing.
+  // If not all labels fit, those of the highest and lowest values take priority. The others appear on hover.
   const ranked = [...rows.keys()]
     .filter((i) => rows[i]?.value !== null)
     .sort((a, b) => (rows[b]?.value ?? 0) - (rows[a]?.value ?? 0));
-  const said = (texts: string[]) => {
-    const apart = report.ordered ? Math.ceil((longest(texts) * rows.length) / (wide ? 130 : 40)) : 1;
+  const labelVisibility = (texts: string[]) => {
+    const minSpacing = report.ordered ? Math.ceil((longest(texts) * rows.length) / (wide ? 130 : 40)) : 1;
     const shown: number[] = [];
     for (const i of [...ranked.slice(0, 1), ...ranked.slice(-1), ...ranked, ...rows.keys()])
-      if (shown.every((other) => Math.abs(other - i) >= apart)) shown.push(i);
+      if (shown.every((other) => Math.abs(other - i) >= minSpacing)) shown.push(i);
     return (i: number) => (shown.includes(i) ? '' : (classes.unsaid ?? ''));
   };
   const texts = rows.map(({ text }) =>
     report.ordered && report.unit === 'money' ? text.replace(/[.,]\d\d(\D*)$/, '') : text,
   );
-  const [labelSaid, valueSaid] = [said(rows.map(({ label }) => short(label))), said(texts)];
+  const [labelClass, valueClass] = [
+    labelVisibility(rows.map(({ label }) => shortLabel(label))),
+    labelVisibility(texts),
+  ];
   return (
     <>
       <ul
@@ -100,15 +104,18 @@ export function Chart({ report, question, table = false, wide = false }: ChartPr
               to={explore}
               search={{ ...question, row: key }}
               tabIndex={i === 0 ? 0 : -1}
-              onKeyDown={step}
+              onKeyDown={moveFocus}
               aria-label={`${t.common.word(label)}: ${text}`}
               title={`${t.common.word(label)}: ${text}`}
               className={key === question.row ? classes.chosen : undefined}
             >
-              <span className={report.ordered ? `muted ${labelSaid(i)}` : 'ellipsis'}>{short(label)}</span>
+              <span className={report.ordered ? `muted ${labelClass(i)}` : 'ellipsis'}>{shortLabel(label)}</span>
               <span className={classes.track}>
-                <span className={classes.bar} style={{ '--share': Math.max(value ?? 0, 0) / top } as CSSProperties} />
-                <span className={`num ${valueSaid(i)}`}>{texts[i]}</span>
+                <span
+                  className={classes.bar}
+                  style={{ '--share': Math.max(value ?? 0, 0) / axisMax } as CSSProperties}
+                />
+                <span className={`num ${valueClass(i)}`}>{texts[i]}</span>
               </span>
             </Link>
           </li>

@@ -12,32 +12,32 @@ import { FigureChooser } from './Selectors';
 import classes from './reports.module.css';
 import { Tile } from './Tile';
 
-/** Changes a dashboard's tiles, name and roles. */
+/** Edits a dashboard's tiles, name and roles. */
 export function Arranging({ of, onDone }: { of: Dashboard; onDone: (key: string) => void }) {
   const t = useText();
-  const words = t.figures;
+  const messages = t.figures;
   const meta = useMeta();
   const client = useQueryClient();
   const [label, setLabel] = useState(of.label);
   const [roles, setRoles] = useState(of.roles ?? []);
-  const [places, setPlaces] = useState(() => (of.tiles ?? []).map((tile) => ({ id: newId(), tile })));
-  const [next, setNext] = useState<TileData>({ figure: 'created', by: 'time' });
+  const [slots, setSlots] = useState(() => (of.tiles ?? []).map((tile) => ({ id: newId(), tile })));
+  const [newTile, setNewTile] = useState<TileData>({ figure: 'created', by: 'time' });
   const [dragged, setDragged] = useState('');
   const saving = useMutation({
     mutationFn: (key: string) =>
-      reportApi.saveDashboard({ ...of, key, label, roles, tiles: places.map(({ tile }) => tile) }),
+      reportApi.saveDashboard({ ...of, key, label, roles, tiles: slots.map(({ tile }) => tile) }),
     onSuccess: async ({ published }, key) => {
       await client.invalidateQueries();
-      toast({ tone: 'good', sentence: published ? words.published : words.drafted });
+      toast({ tone: 'good', sentence: published ? messages.published : messages.drafted });
       onDone(key);
     },
     onError: toastError,
   });
-  const without = (id: string) => places.filter((one) => one.id !== id);
+  const without = (id: string) => slots.filter((slot) => slot.id !== id);
   const move = (id: string, to: number) => {
-    setPlaces(without(id).toSpliced(Math.max(to, 0), 0, ...places.filter((one) => one.id === id)));
+    setSlots(without(id).toSpliced(Math.max(to, 0), 0, ...slots.filter((slot) => slot.id === id)));
   };
-  const unready = label.trim() === '' || saving.isPending;
+  const saveDisabled = label.trim() === '' || saving.isPending;
   return (
     <>
       <Group align="end" gap="sm">
@@ -50,7 +50,7 @@ export function Arranging({ of, onDone }: { of: Dashboard; onDone: (key: string)
         />
         <MultiSelect
           miw={220}
-          label={words.forRoles}
+          label={messages.forRoles}
           value={roles}
           onChange={setRoles}
           data={choicesOf(meta, 'person', 'roles').map((role) => ({
@@ -59,7 +59,7 @@ export function Arranging({ of, onDone }: { of: Dashboard; onDone: (key: string)
           }))}
         />
         <Button
-          disabled={unready}
+          disabled={saveDisabled}
           onClick={() => {
             saving.mutate(of.key);
           }}
@@ -68,12 +68,12 @@ export function Arranging({ of, onDone }: { of: Dashboard; onDone: (key: string)
         </Button>
         <Button
           variant="default"
-          disabled={unready || label === of.label}
+          disabled={saveDisabled || label === of.label}
           onClick={() => {
             saving.mutate(`own-${newId().slice(-8)}`);
           }}
         >
-          {words.saveNew}
+          {messages.saveNew}
         </Button>
         <Button
           variant="subtle"
@@ -86,20 +86,20 @@ export function Arranging({ of, onDone }: { of: Dashboard; onDone: (key: string)
         </Button>
       </Group>
       <Group align="end" gap="sm" mt="sm">
-        <FigureChooser value={next} onChange={setNext} />
+        <FigureChooser value={newTile} onChange={setNewTile} />
         <Button
           variant="default"
           onClick={() => {
-            setPlaces([{ id: newId(), tile: next }, ...places]);
+            setSlots([{ id: newId(), tile: newTile }, ...slots]);
           }}
         >
-          {words.addTile}
+          {messages.addTile}
         </Button>
-        <span className="muted">{words.arrangeHint}</span>
+        <span className="muted">{messages.arrangeHint}</span>
       </Group>
       <div className={classes.tiles}>
-        {places.map(({ id, tile }, i) => (
-          // Its buttons do the same by keyboard.
+        {slots.map(({ id, tile }, i) => (
+          // The tile's buttons provide the same reordering by keyboard.
           // eslint-disable-next-line jsx-a11y/no-static-element-interactions
           <div
             key={id}
@@ -120,7 +120,7 @@ export function Arranging({ of, onDone }: { of: Dashboard; onDone: (key: string)
             <Group gap={4} justify="end">
               <ActionIcon
                 variant="subtle"
-                aria-label={words.forward}
+                aria-label={messages.forward}
                 onClick={() => {
                   move(id, i - 1);
                 }}
@@ -129,7 +129,7 @@ export function Arranging({ of, onDone }: { of: Dashboard; onDone: (key: string)
               </ActionIcon>
               <ActionIcon
                 variant="subtle"
-                aria-label={words.backward}
+                aria-label={messages.backward}
                 onClick={() => {
                   move(id, i + 1);
                 }}
@@ -138,9 +138,9 @@ export function Arranging({ of, onDone }: { of: Dashboard; onDone: (key: string)
               </ActionIcon>
               <ActionIcon
                 variant="subtle"
-                aria-label={words.remove}
+                aria-label={messages.remove}
                 onClick={() => {
-                  setPlaces(without(id));
+                  setSlots(without(id));
                 }}
               >
                 <IconX size={16} aria-hidden />

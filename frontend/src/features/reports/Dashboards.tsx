@@ -22,11 +22,11 @@ export function DashboardsScreen({ search, setSearch }: ScreenProps) {
   const language = useLanguage();
   const query = useQuery(reportQueries.dashboards());
   const [table, setTable] = useState(false);
-  const [arranging, setArranging] = useState(false);
+  const [editing, setEditing] = useState(false);
   const all = query.data?.dashboards ?? [];
-  const shown = all.find(({ key }) => key === search['board']) ?? all[0];
+  const dashboard = all.find(({ key }) => key === search['board']) ?? all[0];
   const time = {
-    period: wordOf(search['period']) || (shown?.period ?? ''),
+    period: wordOf(search['period']) || (dashboard?.period ?? ''),
     from: wordOf(search['from']),
     to: wordOf(search['to']),
   };
@@ -35,7 +35,7 @@ export function DashboardsScreen({ search, setSearch }: ScreenProps) {
     setSearch({ ...search, ...change });
   };
   const title = t.figures.serviceReport;
-  const actions = !arranging && (
+  const actions = !editing && (
     <>
       <TableSwitch value={table} onChange={setTable} />
       <Button
@@ -65,7 +65,7 @@ export function DashboardsScreen({ search, setSearch }: ScreenProps) {
       <Button
         variant="default"
         onClick={() => {
-          setArranging(true);
+          setEditing(true);
         }}
       >
         {t.figures.arrange}
@@ -76,19 +76,19 @@ export function DashboardsScreen({ search, setSearch }: ScreenProps) {
     <AreaPage title={t.figures.title} ways={<Ways />} actions={actions}>
       <Loaded query={query}>
         {() =>
-          shown === undefined ? (
+          dashboard === undefined ? (
             <Empty title={t.figures.noDashboard} />
-          ) : arranging ? (
+          ) : editing ? (
             <Arranging
-              of={{ ...shown, period: time.period }}
+              of={{ ...dashboard, period: time.period }}
               onDone={(board) => {
-                setArranging(false);
+                setEditing(false);
                 set({ board });
               }}
             />
           ) : search['wall'] === 'on' ? (
-            <Wall
-              all={[shown, ...all.filter((one) => one !== shown && one.key !== 'my-day')]}
+            <Wallboard
+              all={[dashboard, ...all.filter((other) => other !== dashboard && other.key !== 'my-day')]}
               where={where}
               onClose={() => {
                 set({ wall: '' });
@@ -99,7 +99,7 @@ export function DashboardsScreen({ search, setSearch }: ScreenProps) {
               <Group align="end" gap="sm">
                 <NativeSelect
                   label={t.figures.dashboard}
-                  value={shown.key}
+                  value={dashboard.key}
                   data={all.map(({ key, label }) => ({ value: key, label: t.common.word(label) }))}
                   onChange={(event) => {
                     set({ board: event.currentTarget.value });
@@ -117,8 +117,8 @@ export function DashboardsScreen({ search, setSearch }: ScreenProps) {
                   />
                 ))}
               </Group>
-              <div key={shown.key} className={classes.tiles}>
-                {shown.tiles?.map((tile, i) => (
+              <div key={dashboard.key} className={classes.tiles}>
+                {dashboard.tiles?.map((tile, i) => (
                   <Tile key={i} question={{ ...tile, ...time }} around={where} table={table} />
                 ))}
               </div>
@@ -130,44 +130,52 @@ export function DashboardsScreen({ search, setSearch }: ScreenProps) {
   );
 }
 
-const turnMs = 30_000;
+const rotationMs = 30_000;
 
-/** Fills the window with one dashboard after the other. */
-function Wall({ all, where, onClose }: { all: readonly Dashboard[]; where: readonly string[]; onClose: () => void }) {
+/** A full-screen wallboard that rotates through the dashboards. */
+function Wallboard({
+  all,
+  where,
+  onClose,
+}: {
+  all: readonly Dashboard[];
+  where: readonly string[];
+  onClose: () => void;
+}) {
   const t = useText();
   const language = useLanguage();
   const [turn, setTurn] = useState(0);
-  const [held, setHeld] = useState(false);
+  const [paused, setPaused] = useState(false);
   const periods = useQuery(reportQueries.all(language)).data?.periods;
   useEffect(() => {
-    const timer = held
+    const timer = paused
       ? undefined
       : setInterval(() => {
           setTurn((before) => before + 1);
-        }, turnMs);
+        }, rotationMs);
     return () => {
       clearInterval(timer);
     };
-  }, [held]);
-  const shown = all[turn % all.length];
-  if (shown === undefined) return null;
+  }, [paused]);
+  const dashboard = all[turn % all.length];
+  if (dashboard === undefined) return null;
   return (
     <Dialog
       opened
       fullScreen
       onClose={onClose}
-      title={`${t.common.word(shown.label)} · ${periods?.find(({ key }) => key === shown.period)?.label ?? ''}`}
+      title={`${t.common.word(dashboard.label)} · ${periods?.find(({ key }) => key === dashboard.period)?.label ?? ''}`}
     >
       <Checkbox
         label={t.figures.hold}
-        checked={held}
+        checked={paused}
         onChange={() => {
-          setHeld(!held);
+          setPaused(!paused);
         }}
       />
-      <div key={shown.key} className={`${classes.tiles ?? ''} ${classes.wall ?? ''}`}>
-        {shown.tiles?.map((tile, i) => (
-          <Tile key={i} question={{ ...tile, period: shown.period }} around={where} />
+      <div key={dashboard.key} className={`${classes.tiles ?? ''} ${classes.wall ?? ''}`}>
+        {dashboard.tiles?.map((tile, i) => (
+          <Tile key={i} question={{ ...tile, period: dashboard.period }} around={where} />
         ))}
       </div>
     </Dialog>

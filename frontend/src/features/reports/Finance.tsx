@@ -45,25 +45,25 @@ export function MoneyScreen() {
   );
 }
 
-/** All budgets against what was spent, or one. */
+/** Compares budgets with actual spending: all of them, or only the given record. */
 export function Budgets({ record }: Partial<SectionProps>) {
   const t = useText();
   const language = useLanguage();
-  const words = t.figures;
+  const messages = t.figures;
   const query = useQuery(reportQueries.budgets(language));
   return (
     <Section title="Budgets" hint={query.data?.currency}>
       <Loaded query={query}>
         {({ budgets, notes = [] }) =>
           budgets.length === 0 ? (
-            <p className="muted">{words.noBudgets}</p>
+            <p className="muted">{messages.noBudgets}</p>
           ) : (
             <>
               <FigureTable
-                label={words.spending.forecast}
+                label={messages.spending.forecast}
                 columns={[
                   { label: t.fields.title },
-                  ...amounts.map((one) => ({ label: words.spending[one], figure: true as const })),
+                  ...amounts.map((column) => ({ label: messages.spending[column], figure: true as const })),
                   { label: t.fields.status },
                 ]}
                 rows={budgets
@@ -77,12 +77,12 @@ export function Budgets({ record }: Partial<SectionProps>) {
                           {line.service?.title} · {line.period}
                         </div>
                       </div>,
-                      ...amounts.map((one) =>
-                        one !== 'actual' ? (
-                          amountText(line[one], language)
+                      ...amounts.map((column) =>
+                        column !== 'actual' ? (
+                          amountText(line[column], language)
                         ) : (
                           <Link
-                            key={one}
+                            key={column}
                             to={explore}
                             search={{
                               figure: 'cost',
@@ -100,10 +100,10 @@ export function Budgets({ record }: Partial<SectionProps>) {
                         <Light
                           key="status"
                           is="red"
-                          label={words.over(amountText(line.forecast - line.amount, language))}
+                          label={messages.over(amountText(line.forecast - line.amount, language))}
                         />
                       ) : (
-                        <Light key="status" is="green" label={words.within} />
+                        <Light key="status" is="green" label={messages.within} />
                       ),
                     ],
                   }))}

@@ -26,59 +26,59 @@ import classes from './reports.module.css';
 
 const pageSize = 50;
 
-/** One figure with its definition and the records behind it. */
+/** Shows one metric with its definition and the records from which it is computed. */
 export function ExploreScreen({ search, setSearch }: ScreenProps) {
   const t = useText();
   const language = useLanguage();
-  const words = t.figures;
+  const messages = t.figures;
   const [table, setTable] = useState(false);
-  const word = (name: string) => wordOf(search[name]);
+  const param = (name: string) => wordOf(search[name]);
   const chosen = {
-    figure: word('figure') || 'created',
-    by: word('figure') === '' ? 'time' : word('by'),
-    period: word('period') || '30d',
-    from: word('from'),
-    to: word('to'),
-    statistic: word('statistic'),
+    figure: param('figure') || 'created',
+    by: param('figure') === '' ? 'time' : param('by'),
+    period: param('period') || '30d',
+    from: param('from'),
+    to: param('to'),
+    statistic: param('statistic'),
     where: wordsOf(search['where']),
-    row: word('row'),
+    row: param('row'),
   };
   const metrics = useQuery(reportQueries.all(language));
   const metric = metrics.data?.figures.find(({ name }) => name === chosen.figure);
-  const question = withSupportedOptions(chosen, metric);
-  const offset = Number(word('offset')) || 0;
+  const reportQuery = withSupportedOptions(chosen, metric);
+  const offset = Number(param('offset')) || 0;
   const query = useQuery({
-    ...reportQueries.report(question, language, { explain: true, offset, limit: pageSize }),
+    ...reportQueries.report(reportQuery, language, { explain: true, offset, limit: pageSize }),
     enabled: !metrics.isPending,
   });
   const set = (change: object) => {
     setSearch({ ...chosen, row: '', ...change });
   };
   const title = query.data?.label ?? '';
-  const row = query.data?.rows.find(({ key }) => key === question.row);
+  const row = query.data?.rows.find(({ key }) => key === reportQuery.row);
   const count = (row ?? query.data)?.count ?? 0;
   return (
     <AreaPage
-      title={words.explore}
+      title={messages.explore}
       ways={<Ways />}
       actions={
         <>
           <TableSwitch value={table} onChange={setTable} />
-          <FileButtons question={question} title={title} />
-          <Keep question={question} title={title} />
+          <FileButtons question={reportQuery} title={title} />
+          <SaveReportButton question={reportQuery} title={title} />
         </>
       }
     >
       <Group align="end" gap="sm" mb="sm">
-        <FigureChooser value={question} onChange={set} />
-        {metric?.periodic !== false && <PeriodChooser value={question} onChange={set} />}
-        {question.where.map((filter, i) => (
+        <FigureChooser value={reportQuery} onChange={set} />
+        {metric?.periodic !== false && <PeriodChooser value={reportQuery} onChange={set} />}
+        {reportQuery.where.map((filter, i) => (
           <Button
             key={filter}
             variant="light"
-            aria-label={words.without(query.data?.where[i] ?? filter)}
+            aria-label={messages.without(query.data?.where[i] ?? filter)}
             onClick={() => {
-              set({ where: question.where.toSpliced(i, 1) });
+              set({ where: reportQuery.where.toSpliced(i, 1) });
             }}
           >
             {query.data?.where[i] ?? filter} ×
@@ -88,10 +88,10 @@ export function ExploreScreen({ search, setSearch }: ScreenProps) {
       <Loaded query={query}>
         {(report) => (
           <div>
-            <Shown report={report} question={question} table={table} note={report.period} wide />
+            <Shown report={report} question={reportQuery} table={table} note={report.period} wide />
             <p className={`muted ${classes.definition ?? ''}`}>{report.definition}</p>
             <Section
-              title={words.records}
+              title={messages.records}
               hint={[row && t.common.word(row.label), count.toLocaleString(language)].filter(Boolean).join(': ')}
               action={
                 row !== undefined && (
@@ -101,10 +101,10 @@ export function ExploreScreen({ search, setSearch }: ScreenProps) {
                         size="compact-sm"
                         variant="default"
                         onClick={() => {
-                          set({ where: [...question.where, `${question.by}=${row.key}`], by: 'time' });
+                          set({ where: [...reportQuery.where, `${reportQuery.by}=${row.key}`], by: 'time' });
                         }}
                       >
-                        {words.onlyRow}
+                        {messages.onlyRow}
                       </Button>
                     )}
                     <Button
@@ -114,32 +114,32 @@ export function ExploreScreen({ search, setSearch }: ScreenProps) {
                         set({});
                       }}
                     >
-                      {words.allRows}
+                      {messages.allRows}
                     </Button>
                   </Group>
                 )
               }
             >
-              <Records report={report} />
+              <SourceRecords report={report} />
               {count > pageSize && (
                 <Group gap="xs" mt="sm">
                   <Button
                     variant="default"
                     disabled={offset === 0}
                     onClick={() => {
-                      set({ row: question.row, offset: String(offset - pageSize) });
+                      set({ row: reportQuery.row, offset: String(offset - pageSize) });
                     }}
                   >
-                    {words.earlier}
+                    {messages.earlier}
                   </Button>
                   <Button
                     variant="default"
                     disabled={offset + pageSize >= count}
                     onClick={() => {
-                      set({ row: question.row, offset: String(offset + pageSize) });
+                      set({ row: reportQuery.row, offset: String(offset + pageSize) });
                     }}
                   >
-                    {words.later}
+                    {messages.later}
                   </Button>
                 </Group>
               )}
@@ -151,7 +151,7 @@ export function ExploreScreen({ search, setSearch }: ScreenProps) {
   );
 }
 
-function Records({ report: { records = [], period } }: { report: Report }) {
+function SourceRecords({ report: { records = [], period } }: { report: Report }) {
   const t = useText();
   const language = useLanguage();
   if (records.length === 0) return null;
@@ -179,7 +179,7 @@ function Records({ report: { records = [], period } }: { report: Report }) {
   );
 }
 
-function Keep({
+function SaveReportButton({
   question: { figure, by, period, from, where, statistic },
   title,
 }: {
@@ -197,22 +197,22 @@ function Keep({
     figure_by: by || null,
     figure_period: period,
     statistic: statistic || null,
-    figure_where: where.filter((one) => scopes.every((kind) => scopeIn([one], kind) === undefined)),
+    figure_where: where.filter((filter) => scopes.every((kind) => scopeIn([filter], kind) === undefined)),
     ...Object.fromEntries(scopes.map((kind) => [kind, scopeIn(where, kind) ?? null])),
   };
-  const keeping = useMutation({
+  const createReport = useMutation({
     mutationFn: () => api.create('report', { id: newId(), fields }),
-    onSuccess: (made) => navigate({ to: pathOf(made) }),
+    onSuccess: (created) => navigate({ to: pathOf(created) }),
     onError: toastError,
   });
-  // A report has a period that moves on, not fixed days.
+  // A saved report needs a rolling period, so fixed dates cannot be saved.
   if (!mayCreate(useKind('report')) || from !== '') return null;
   return (
     <Button
       variant="default"
-      disabled={title === '' || keeping.isPending}
+      disabled={title === '' || createReport.isPending}
       onClick={() => {
-        keeping.mutate();
+        createReport.mutate();
       }}
     >
       {t.figures.keep}

@@ -11,19 +11,20 @@ import { Loaded } from '@/ui/states';
 import classes from './reports.module.css';
 import { Ways } from './ReportsNav';
 
+/** Shows the service portfolio by stage, and each team's capacity against the effort of live and planned services. */
 export function PortfolioScreen() {
   const t = useText();
   const language = useLanguage();
-  const words = t.figures;
+  const messages = t.figures;
   const query = useQuery(reportQueries.portfolio(language));
   const fact = (name: string, value: string) => value !== '' && `${name}: ${t.common.word(value)}`;
-  const headings = [t.fields.capacity_hours, t.common.word('Live'), t.common.word('Pipeline'), words.free];
+  const headings = [t.fields.capacity_hours, t.common.word('Live'), t.common.word('Pipeline'), messages.free];
   return (
-    <AreaPage title={words.portfolio} ways={<Ways />} actions={<NewButton of="service" />}>
+    <AreaPage title={messages.portfolio} ways={<Ways />} actions={<NewButton of="service" />}>
       <Loaded query={query}>
         {({ stages, teams }) => (
           <>
-            <Section title={words.capacity} hint={words.capacityHint}>
+            <Section title={messages.capacity} hint={messages.capacityHint}>
               {teams.length > 0 && (
                 <FigureTable
                   label={t.fields.capacity_hours}
@@ -54,10 +55,10 @@ export function PortfolioScreen() {
                         <RecordLink record={service} />
                         <div className={classes.small}>
                           {[
-                            fact(words.value, value),
-                            fact(words.risk, risk),
-                            fact(words.yearCost, cost),
-                            effort > 0 && words.hours(effort),
+                            fact(messages.value, value),
+                            fact(messages.risk, risk),
+                            fact(messages.yearCost, cost),
+                            effort > 0 && messages.hours(effort),
                           ]
                             .filter(Boolean)
                             .join(' · ')}

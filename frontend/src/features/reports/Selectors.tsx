@@ -11,7 +11,7 @@ import { savePaper } from '@/records/pdf/savePdf';
 import classes from './reports.module.css';
 import { withSupportedOptions } from './options';
 
-interface ChooserProps<T> {
+interface SelectorProps<T> {
   value: T;
   onChange: (value: T) => void;
 }
@@ -19,16 +19,16 @@ interface ChooserProps<T> {
 export function PeriodChooser({
   value: { period = '', from = '', to = '' },
   onChange,
-}: ChooserProps<Pick<ReportQuery, 'period' | 'from' | 'to'>>) {
+}: SelectorProps<Pick<ReportQuery, 'period' | 'from' | 'to'>>) {
   const t = useText();
   const language = useLanguage();
   const periods = useQuery(reportQueries.all(language)).data?.periods ?? [];
-  const own = from + to !== '';
+  const isCustomRange = from + to !== '';
   return (
     <>
       <NativeSelect
         label={t.figures.period}
-        value={own ? '' : period}
+        value={isCustomRange ? '' : period}
         data={[...periods.map(({ key, label }) => ({ value: key, label })), { value: '', label: t.figures.ownPeriod }]}
         onChange={({ currentTarget: { value } }) => {
           onChange({
@@ -38,7 +38,7 @@ export function PeriodChooser({
           });
         }}
       />
-      {own &&
+      {isCustomRange &&
         (['from', 'to'] as const).map((end) => (
           <TextInput
             key={end}
@@ -57,29 +57,29 @@ export function PeriodChooser({
 export function FigureChooser({
   value: { figure, by = '' },
   onChange,
-}: ChooserProps<Pick<ReportQuery, 'figure' | 'by'>>) {
+}: SelectorProps<Pick<ReportQuery, 'figure' | 'by'>>) {
   const t = useText();
   const language = useLanguage();
-  const figures = useQuery(reportQueries.all(language)).data?.figures ?? [];
-  const groups = (of: string) => [
+  const metrics = useQuery(reportQueries.all(language)).data?.figures ?? [];
+  const groupingOptions = (metricName: string) => [
     { value: '', label: t.figures.ungrouped },
     ...Object.entries(t.figures.steps).map(([value, label]) => ({ value, label })),
-    ...(figures.find(({ name }) => name === of)?.fields ?? []).map(({ key, label }) => ({ value: key, label })),
+    ...(metrics.find(({ name }) => name === metricName)?.fields ?? []).map(({ key, label }) => ({ value: key, label })),
   ];
   return (
     <>
       <NativeSelect
         label={t.fields.figure}
         value={figure}
-        data={figures.map(({ name, label }) => ({ value: name, label }))}
+        data={metrics.map(({ name, label }) => ({ value: name, label }))}
         onChange={({ currentTarget: { value } }) => {
-          onChange({ figure: value, by: groups(value).some((one) => one.value === by) ? by : 'time' });
+          onChange({ figure: value, by: groupingOptions(value).some((option) => option.value === by) ? by : 'time' });
         }}
       />
       <NativeSelect
         label={t.fields.figure_by}
         value={by}
-        data={groups(figure)}
+        data={groupingOptions(figure)}
         onChange={({ currentTarget: { value } }) => {
           onChange({ figure, by: value });
         }}
@@ -90,14 +90,15 @@ export function FigureChooser({
 
 export const scopes = ['service', 'team', 'customer'] as const;
 
+/** Returns the record id to which the filters restrict the given kind, if any. */
 export const scopeIn = (where: readonly string[], kind: string): string | undefined =>
-  where.find((one) => new RegExp(`^${kind}=[0-9a-f-]{36}$`).test(one))?.slice(kind.length + 1);
+  where.find((filter) => new RegExp(`^${kind}=[0-9a-f-]{36}$`).test(filter))?.slice(kind.length + 1);
 
 export function ScopeChooser({
   kind,
   value: where,
   onChange,
-}: ChooserProps<string[]> & { kind: (typeof scopes)[number] }) {
+}: SelectorProps<string[]> & { kind: (typeof scopes)[number] }) {
   const t = useText();
   const id = scopeIn(where, kind);
   const title = useQuery({ ...queries.basicRecord(id ?? ''), enabled: id !== undefined }).data?.title;
@@ -118,7 +119,7 @@ export function ScopeChooser({
         display={title}
         onChange={(next) => {
           onChange([
-            ...where.filter((one) => !one.startsWith(`${kind}=`)),
+            ...where.filter((filter) => !filter.startsWith(`${kind}=`)),
             ...(typeof next === 'string' && next !== '' ? [`${kind}=${next}`] : []),
           ]);
         }}
@@ -127,7 +128,7 @@ export function ScopeChooser({
   );
 }
 
-export function TableSwitch({ value, onChange }: ChooserProps<boolean>) {
+export function TableSwitch({ value, onChange }: SelectorProps<boolean>) {
   const t = useText();
   const run = () => {
     onChange(!value);
@@ -149,14 +150,14 @@ export function FileButtons({ question, title }: { question: ReportQuery; title:
   const t = useText();
   const language = useLanguage();
   const metric = useQuery(reportQueries.all(language)).data?.figures.find(({ name }) => name === question.figure);
-  const asked = withSupportedOptions(question, metric);
+  const reportQuery = withSupportedOptions(question, metric);
   return (
     <Button.Group aria-label={title}>
       {(['pdf', 'xlsx', 'csv'] as const).map((format) => (
         <Button
           key={format}
           variant="default"
-          onClick={() => void savePaper(t, title, reportFileUrl(asked, { language, format, title }), format)}
+          onClick={() => void savePaper(t, title, reportFileUrl(reportQuery, { language, format, title }), format)}
         >
           {format.toUpperCase()}
         </Button>

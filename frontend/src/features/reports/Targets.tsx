@@ -22,7 +22,7 @@ import { Tile } from './Tile';
 import { explore, Ways } from './ReportsNav';
 import { ListButton } from '@/records/page/ListButton';
 
-const questionOf = ({ figure, by, period, where, statistic }: Gauge): ReportQuery => ({
+const toReportQuery = ({ figure, by, period, where, statistic }: Gauge): ReportQuery => ({
   figure,
   by: by || 'time',
   period,
@@ -30,34 +30,34 @@ const questionOf = ({ figure, by, period, where, statistic }: Gauge): ReportQuer
   statistic,
 });
 
-function Verdict({ of: { reached, mistake } }: { of: Gauge }) {
-  const words = useText().figures;
+function TargetStatus({ of: { reached, mistake } }: { of: Gauge }) {
+  const messages = useText().figures;
   if (mistake !== undefined) return <span role="alert">{mistake}</span>;
-  if (reached === undefined) return <Light is="none" label={words.unknown} />;
-  return <Light is={reached ? 'green' : 'red'} label={reached ? words.reached : words.missed} />;
+  if (reached === undefined) return <Light is="none" label={messages.unknown} />;
+  return <Light is={reached ? 'green' : 'red'} label={reached ? messages.reached : messages.missed} />;
 }
 
-function TargetLines({ targets }: { targets: readonly Gauge[] }) {
+function TargetList({ targets }: { targets: readonly Gauge[] }) {
   const t = useText();
   return (
     <ul className={shared.lines}>
-      {targets.map((one) => (
-        <li key={one.record.id}>
+      {targets.map((gauge) => (
+        <li key={gauge.record.id}>
           <div className={shared.wide}>
-            <RecordLink record={one.record} />
+            <RecordLink record={gauge.record} />
             <div className="muted">
-              {[one.report?.label, ...(one.report?.where ?? []), one.report?.period].join(' · ')}
+              {[gauge.report?.label, ...(gauge.report?.where ?? []), gauge.report?.period].join(' · ')}
             </div>
           </div>
           <span className="muted">
-            {t.fields.target}: {one.target || '–'}
+            {t.fields.target}: {gauge.target || '–'}
           </span>
-          {one.report !== undefined && (
-            <Link to={explore} search={questionOf(one)}>
-              {one.report.text}
+          {gauge.report !== undefined && (
+            <Link to={explore} search={toReportQuery(gauge)}>
+              {gauge.report.text}
             </Link>
           )}
-          <Verdict of={one} />
+          <TargetStatus of={gauge} />
         </li>
       ))}
     </ul>
@@ -85,7 +85,7 @@ export function TargetsScreen() {
           targets.length === 0 ? (
             <Empty icon={kind.icon} title={t.figures.noTargets} hint={t.figures.noTargetsHint} />
           ) : (
-            <TargetLines targets={targets} />
+            <TargetList targets={targets} />
           )
         }
       </Loaded>
@@ -93,35 +93,38 @@ export function TargetsScreen() {
   );
 }
 
-/** The figure that a target, an improvement or a report asks for. */
+/** Shows the metric that a target, an improvement or a saved report refers to. */
 export function Measured({ record }: SectionProps) {
   const t = useText();
   const language = useLanguage();
   const gauge = useQuery(reportQueries.gauge(record.id, language)).data;
   const status = fieldNamed(record, 'status')?.value;
-  const as = status === 'proposed' ? 'baseline' : 'measured_result';
-  const measuring = useMutation({ mutationFn: () => reportApi.measure(record.id, as, language), onError: toastError });
+  const resultField = status === 'proposed' ? 'baseline' : 'measured_result';
+  const measuring = useMutation({
+    mutationFn: () => reportApi.measure(record.id, resultField, language),
+    onError: toastError,
+  });
   if (gauge === undefined) return null;
-  const report = record.kind === 'report';
+  const isReport = record.kind === 'report';
   return (
     <Section title={t.fields.figure} hint={gauge.report?.period}>
       <div>
         {gauge.figure === '' ? (
-          <p>{report ? t.figures.serviceHint : t.figures.noFigure}</p>
+          <p>{isReport ? t.figures.serviceHint : t.figures.noFigure}</p>
         ) : (
-          <Tile question={questionOf(gauge)} />
+          <Tile question={toReportQuery(gauge)} />
         )}
       </div>
       <Group mt="sm">
         {gauge.target !== '' && (
           <>
-            {t.fields.target}: {gauge.target} <Verdict of={gauge} />
+            {t.fields.target}: {gauge.target} <TargetStatus of={gauge} />
           </>
         )}
-        {report && (
+        {isReport && (
           <FileButtons
             question={{
-              ...questionOf(gauge),
+              ...toReportQuery(gauge),
               figure: gauge.figure || 'service',
               by: gauge.figure === '' ? '' : gauge.by,
             }}
@@ -135,7 +138,7 @@ export function Measured({ record }: SectionProps) {
               measuring.mutate();
             }}
           >
-            {t.figures.measure[as]}
+            {t.figures.measure[resultField]}
           </Button>
         )}
       </Group>
@@ -143,7 +146,7 @@ export function Measured({ record }: SectionProps) {
   );
 }
 
-/** What is agreed with a customer, or is to be talked of in a review, and how it stands. */
+/** Shows SLA compliance, satisfaction and targets for the scope of a customer or a service review. */
 export function Agreed({ record }: SectionProps) {
   const t = useText();
   const language = useLanguage();
@@ -152,8 +155,8 @@ export function Agreed({ record }: SectionProps) {
     const id = record.kind === kind ? record.id : fieldNamed(record, kind)?.value;
     return typeof id === 'string' && id !== '' ? [`${kind}=${id}`] : [];
   });
-  const targets = (useQuery(reportQueries.targets(language)).data?.targets ?? []).filter((one) =>
-    where.every((filter) => one.where.includes(filter)),
+  const targets = (useQuery(reportQueries.targets(language)).data?.targets ?? []).filter((gauge) =>
+    where.every((filter) => gauge.where.includes(filter)),
   );
   const customer = scopeIn(where, 'customer');
   return (
@@ -162,7 +165,7 @@ export function Agreed({ record }: SectionProps) {
         <Tile question={{ figure: 'sla', by: 'clock', period: '90d', where }} />
         <Tile question={{ figure: 'satisfaction', by: 'mark', period: '90d', where }} />
       </div>
-      <TargetLines targets={targets} />
+      <TargetList targets={targets} />
       <Group mt="sm">
         {t.figures.lastMonth}{' '}
         <FileButtons question={{ figure: 'service', period: 'last_month', where }} title={t.figures.serviceReport} />

@@ -10,13 +10,13 @@ import classes from './reports.module.css';
 import { withSupportedOptions } from './options';
 import { explore } from './ReportsNav';
 
-/** A figure, how it compares with the period before, and its rows. */
+/** Shows a computed report: its total, the trend against the previous period, and its chart. */
 export function Shown({ note, ...chart }: ChartProps & { note?: string }) {
   const t = useText();
   const { report, question } = chart;
   const { label, by, total, before, better } = report;
-  const change = total === null || before?.value == null ? undefined : Math.sign(total - before.value);
-  const verdict = [t.figures.worse, '', t.figures.better][(change ?? 0) * better + 1];
+  const trend = total === null || before?.value == null ? undefined : Math.sign(total - before.value);
+  const verdict = [t.figures.worse, '', t.figures.better][(trend ?? 0) * better + 1];
   return (
     <section className={classes.tile} aria-label={[label, by, ...report.where].filter(Boolean).join(' · ')}>
       <h2>
@@ -34,9 +34,9 @@ export function Shown({ note, ...chart }: ChartProps & { note?: string }) {
         >
           {report.text}
         </Link>
-        {change !== undefined && before !== undefined && (
+        {trend !== undefined && before !== undefined && (
           <span className={classes.small} title={before.label}>
-            {['▼', '=', '▲'][change + 1]} {[verdict, t.figures.before(before.text)].filter(Boolean).join(', ')}
+            {['▼', '=', '▲'][trend + 1]} {[verdict, t.figures.before(before.text)].filter(Boolean).join(', ')}
           </span>
         )}
       </Group>
@@ -46,32 +46,37 @@ export function Shown({ note, ...chart }: ChartProps & { note?: string }) {
   );
 }
 
-/** Asks for a figure. Of the filters around it, it takes those that the figure has. */
+/** Loads and shows one metric. Of the dashboard's filters (`around`), it applies those that the metric supports. */
 export function Tile({
-  question: own,
+  question: tileQuery,
   around = [],
   table,
 }: Pick<ChartProps, 'question' | 'table'> & { around?: readonly string[] }) {
   const t = useText();
   const language = useLanguage();
-  const figure = useQuery(reportQueries.all(language)).data?.figures.find(({ name }) => name === own.figure);
-  const fits = (filter: string) => figure?.fields.some(({ key }) => filter.startsWith(`${key}=`)) === true;
-  const question = withSupportedOptions({ ...own, where: [...(own.where ?? []), ...around.filter(fits)] }, figure);
-  const left = around.filter((one) => !fits(one)).map((one) => fieldLabel(t, one.split('=')[0] ?? '', one));
-  const { data, error } = useQuery({ ...reportQueries.report(question, language), enabled: figure !== undefined });
+  const metric = useQuery(reportQueries.all(language)).data?.figures.find(({ name }) => name === tileQuery.figure);
+  const isSupported = (filter: string) => metric?.fields.some(({ key }) => filter.startsWith(`${key}=`)) === true;
+  const reportQuery = withSupportedOptions(
+    { ...tileQuery, where: [...(tileQuery.where ?? []), ...around.filter(isSupported)] },
+    metric,
+  );
+  const ignoredFilters = around
+    .filter((filter) => !isSupported(filter))
+    .map((filter) => fieldLabel(t, filter.split('=')[0] ?? '', filter));
+  const { data, error } = useQuery({ ...reportQueries.report(reportQuery, language), enabled: metric !== undefined });
   if (data === undefined || error !== null)
     return (
       <div className={classes.tile} aria-busy={error === null}>
-        <h2>{figure?.label ?? own.figure}</h2>
+        <h2>{metric?.label ?? tileQuery.figure}</h2>
         <p className="muted">{error === null ? t.figures.reckoning : describeError(error).sentence}</p>
       </div>
     );
   return (
     <Shown
       report={data}
-      question={question}
+      question={reportQuery}
       table={table}
-      note={left.length > 0 ? t.figures.unfiltered(left.join(', ')) : ''}
+      note={ignoredFilters.length > 0 ? t.figures.unfiltered(ignoredFilters.join(', ')) : ''}
     />
   );
 }
