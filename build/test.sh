@@ -1,35 +1,40 @@
 #!/usr/bin/env bash
-# Runs every check of the project. ./build/test.sh STAGE… runs the named ones, --list names them all.
-# Each stage's output is in build/out/logs; a failed one is shown. The last line counts.
+# ./build/test.sh               runs every check of the project.
+# ./build/test.sh quick [REV]   checks what changed since REV (default: HEAD), and what depends on it.
+# ./build/test.sh STAGE…        runs the named stages; --list names them all.
+# Each stage's output is in build/out/logs, and that of a failed stage is shown. The last line counts the results.
 set -uo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/machine.sh"
+. "$top/build/quick.sh"
 
-# name, limit in minutes, what it shows
+# Each line: name, time limit in minutes, mode, what the stage checks. In a full run the "first" stages come first. The "compute" stages
+# follow, two at a time. Then each "alone" stage has the machine to itself, because its tests depend on timing.
 stages() {
   cat <<'TABLE'
-format      2  every Go file is as gofmt writes it
-shape       5  who imports whom, names (build/tools/importmap), and the tools' own tests
-vet        10  go vet, without and with the window
-cross      10  the static program compiles for Linux, Windows and macOS, and the window for Windows
-lint       10  staticcheck
-modules     6  npm ci
-advisories  6  no library with a published vulnerability that the program reaches (says so where the lists cannot be reached)
-types       4  the interface's types
-eslint      4  the interface's lint rules, and its layout by Prettier
-vitest     10  the interface's unit tests
-api         5  the API's description is valid OpenAPI 3.1, and the interface's types are those that it gives
-interface   4  the interface builds
-go         25  the Go tests, with the race detector
-plodding   15  the Go tests that do one thing after the other, without it
-scenarios  26  the scenarios on the real programs: nodes and desktops on loopback and on hosts of their own
-desktop    10  the program with its window builds, and the window's own tests
-window      3  the real window shows its first screen
-installed   5  the Debian package is installed, started from its menu entry by an ordinary user, and logs a ticket
-journeys   30  a browser drives two desktops and a node
-readme      5  the first command of the README serves the interface where there is no display
-released   15  what released programs left on disk still opens, and scripts written for them still work (../shared/released)
+modules     6 first    npm ci
+interface   4 first    the frontend builds
+compile    20 compute  the program and all Go tests compile, with and without the race detector
+eslint      8 compute  the frontend passes ESLint and Prettier
+types       6 compute  the frontend passes the type checker
+cross      15 compute  the static program compiles for Linux, Windows and macOS, and the window for Windows
+shape       5 compute  imports, line widths and package rules (build/tools/importmap), and the tools' own tests
+format      2 compute  every Go file is formatted by gofmt
+advisories  8 compute  the program reaches no library with a published vulnerability (NOT CHECKED without a network)
+vet        12 compute  go vet, without and with the window
+lint       15 compute  staticcheck
+api         6 compute  the API description is valid OpenAPI 3.1, and the frontend's types are generated from it
+simulation 15 compute  many replicas in a seeded simulation: 200 seeds, and two injected faults that they must find
+desktop    12 compute  the program with its window builds, and the window's own tests
+vitest     10 alone    the frontend's unit tests
+go         25 alone    the Go tests, with the race detector
+slow       15 alone    the Go tests that are marked slow or serial, without the race detector
+scenarios  26 alone    scenarios with real processes: nodes and desktops on loopback and in network namespaces
+window      3 alone    the real window shows its first screen
+installed   5 alone    the Debian package is installed, started from its menu entry by an ordinary user, and logs a ticket
+journeys   30 alone    a browser drives two desktops and a node
+readme      5 alone    the README's first command serves the frontend where there is no display
+released   15 alone    data of released programs still opens, and scripts written for them still work (../shared/released)
 TABLE
-  [ ! -d sync/sim ] || echo "simulation 12  many replicas under a seeded simulation: 200 seeds, and two faults that they must find"
 }
 
 stage_format() {
@@ -47,7 +52,8 @@ go_files() {
 
 stage_shape() { go -C build/tools run ./importmap -root "$top" && go -C build/tools vet ./... && go -C build/tools test -count=1 ./...; }
 
-stage_vet() { go vet ./... && go vet -tags "$desktop_tags" . ./app/...; }
+# Without C, these checks share their compiled packages with the static program.
+stage_vet() { CGO_ENABLED=0 go vet ./... && CGO_ENABLED=0 go vet -tags specimen ./backend/itsm/loan && go vet -tags "$desktop_tags" . ./app/desktop; }
 
 # Nobody runs what this builds, so the compiler need not optimise it; of several packages nothing is linked.
 stage_cross() {
@@ -64,14 +70,14 @@ stage_cross() {
 
 stage_lint() {
   mkdir -p "$bin" && go -C build/tools build -o "$bin/staticcheck" honnef.co/go/tools/cmd/staticcheck &&
-    "$bin/staticcheck" ./... && "$bin/staticcheck" -tags "$desktop_tags" ./app/desktop/... &&
+    CGO_ENABLED=0 "$bin/staticcheck" ./... && "$bin/staticcheck" -tags "$desktop_tags" ./app/desktop/... &&
     (cd build/tools && "$bin/staticcheck" ./...)
 }
 
 # Without a network there is nothing to compare with; that is said, and is no fault of the code.
 stage_advisories() {
   mkdir -p "$bin" && go -C build/tools build -o "$bin/govulncheck" golang.org/x/vuln/cmd/govulncheck &&
-    unless_unreachable "fetching vulnerabilities" "$bin/govulncheck" ./... &&
+    CGO_ENABLED=0 unless_unreachable "fetching vulnerabilities" "$bin/govulncheck" ./... &&
     unless_unreachable "audit endpoint returned an error" npm --prefix frontend audit --package-lock-only --audit-level=high
 }
 # unless_unreachable WORDS COMMAND…: fails as the command does, but not when it says by WORDS that it could not ask.
@@ -99,34 +105,40 @@ stage_api() {
 }
 stage_interface() { interface_build && [ -s frontend/dist/index.html ]; }
 
-# Tests that try every place of a file or every step, one after the other: the race detector finds nothing in them that it does not find in others, and makes them
-# five times slower. They run without it.
-plodding='AStopAtAnyWrite|ADamagedIndexIsMadeAnew|AManifestWithoutItsEnd|ADamagedDatabaseGives|WhatIsRemovedForGood|ACompactionOnAFullDisk'
-plodding="$plodding|WhatATicketTakes|CrashesAtAnyStep|PublicationsFillOneVolume|ListEqualsThePlainWay|MemoryDoesNotGrow|FlippedBits|AnyDamagedFile"
-plodding="$plodding|AnySpoiltLine|FuzzLoad|InEveryOrder|SeveralPublicationsThatWait|AreThoseMadeAnew"
-plodding="$plodding|EncryptedFolderSaysNothing|PassphraseWrong|PublicationsThatMeet|ListThatHoldfastWrote|EveryConflictIsShown|StraightFromTheLog"
-plodding="$plodding|APersonIsFound|EveryIndicatorTurns"
-# Packages whose own tests do one thing after the other. What they do at once with others, the program's tests show.
-orderly='/(backend/exchange|backend/format/textextract|sync/sim)$'
+# testplan COMMAND: which tests are marked slow, and which packages a change affects. See build/tools/testplan.
+testplan() { go -C build/tools run ./testplan -root "$top" "$@"; }
 
-# With their small heaps, tests and compiler would spend a sixth of their time collecting garbage. The stage vet looks at all of it.
-go_test() { TMPDIR=$(quick_folder) GOGC=300 go test -vet=off -count=1 -timeout 24m "$@"; }
+# With their small heaps, tests and compiler would spend a sixth of their time collecting garbage. The stage vet does the vetting.
+go_test() { TMPDIR=$(quick_folder) GOGC=300 go test -vet=off -timeout 24m "$@"; }
+
+race_packages() {
+  local all without
+  all=$(go list -f '{{.Dir}}' ./...) && without=$(testplan without-race) || return 1
+  sed "s|^$top|.|" <<<"$all" | grep -vxF "$without"
+}
+
+# Compiling in advance keeps the compiler away from the tests that depend on timing.
+stage_compile() {
+  local packages
+  packages=$(race_packages) || return 1
+  GOGC=300 CGO_ENABLED=0 go list -export -test -f '' ./... && GOGC=300 CGO_ENABLED=1 go list -race -export -test -f '' $packages
+}
 
 stage_go() {
-  local all packages
-  all=$(go list ./...) || return 1
-  mapfile -t packages < <(grep -vE "/app/scenario$|$orderly" <<<"$all")
-  CGO_ENABLED=1 go_test -race -skip "$plodding" "${packages[@]}"
+  local packages slow
+  packages=$(race_packages) && slow=$(testplan slow-tests) || return 1
+  CGO_ENABLED=1 go_test -count=1 -race -skip "$slow" $packages
 }
 
-# Without C, these share what is compiled with the static program.
-stage_plodding() {
-  local alone plod
-  mapfile -t alone < <(go list ./... | grep -E "$orderly")
-  mapfile -t plod < <(grep -rlE --include='*_test.go' "^func Test[A-Za-z0-9]*($plodding)" ./app ./backend ./sync | xargs dirname | sort -u | grep -vE "$orderly")
+# Slow tests try every byte of a file or every step of a procedure. The race detector finds nothing in them that it misses in the others,
+# and makes them five times slower.
+stage_slow() {
+  local whole marked slow
+  whole=$(testplan without-race | grep -vxF ./app/scenario) && marked=$(testplan with-slow-tests) && slow=$(testplan slow-tests) || return 1
   export CGO_ENABLED=0
-  go_test "${alone[@]}" && go_test -run "$plodding" "${plod[@]}" && go_test -tags specimen ./backend/itsm/loan
+  go_test -count=1 $whole && go_test -count=1 -run "$slow" $marked && go_test -count=1 -tags specimen ./backend/itsm/loan
 }
+
 stage_scenarios() { CGO_ENABLED=0 go test -vet=off -v -parallel 2 -count=1 -timeout 24m ./app/scenario/...; }
 
 # quick_folder: in memory where there is room. What a disk takes to sync would be much of the time of tests that cut its power themselves.
@@ -136,7 +148,7 @@ quick_folder() {
   echo "$folder"
 }
 
-stage_simulation() { CGO_ENABLED=0 go_test -run 'TestSeeds|TestMutants' ./sync/sim -seeds 200 -mutants 2; }
+stage_simulation() { CGO_ENABLED=0 go_test -count=1 -run 'TestSeeds|TestMutants' ./sync/sim -seeds 200 -mutants 2; }
 
 stage_desktop() { program_desktop && go test -count=1 -tags "$desktop_tags" ./app/desktop; }
 stage_window() {
@@ -213,7 +225,9 @@ needs() {
     window) echo compile window look ;;
     installed) echo compile window look install scripts ;;
     journeys) echo browse ;;
-    go) echo compile servers scripts ;;
+    compile) echo compile ;;
+    go | slow) echo compile servers scripts ;;
+    quick-go) echo servers scripts ;;
     scenarios) echo hosts servers ;;
     readme | released) echo scripts ;;
   esac
@@ -239,57 +253,55 @@ settle() {
 
 running= # the process group of the stage under way
 mark=
-niceness=0
-meanwhile= # the process that runs the patient stages
+lanes=() # the processes that run the compute stages
 stop_all() {
   trap - EXIT INT TERM
-  [ -z "$meanwhile" ] || kill "$meanwhile" 2>/dev/null
+  [ ${#lanes[@]} -eq 0 ] || kill "${lanes[@]}" 2>/dev/null
   [ -z "$running" ] || kill -KILL -- "-$running" 2>/dev/null
   [ -z "$mark" ] || kill -KILL $(marked "$mark") 2>/dev/null
 }
 trap stop_all EXIT
 trap 'stop_all; exit 130' INT TERM
 
-# Tests, scenarios and journeys often wait. These stages only compute, so they run meanwhile, on what the others leave of the processors.
-patient=" shape vet advisories cross lint types eslint simulation "
-patient_minutes=30
-
-# begin_meanwhile NAME…: runs them one after the other, at the lowest priority.
-begin_meanwhile() {
-  (
-    trap stop_all EXIT
-    trap 'exit 130' INT TERM
-    niceness=19
-    bad=0
-    for name in "$@"; do
-      run_stage "$name" "$patient_minutes" || bad=$((bad + 1))
-    done
-    exit $bad
-  ) >"$out/logs/meanwhile.said" &
-  meanwhile=$!
+# run_in_pairs NAME…: runs the stages two at a time, each lane taking the next one that is free. Its status is how many failed.
+run_in_pairs() {
+  local taken lane failed=0
+  taken=$(mktemp -d) || return $#
+  for _ in 1 2; do
+    (
+      lanes=()
+      trap stop_all EXIT
+      trap 'exit 130' INT TERM
+      bad=0
+      for name in "$@"; do
+        mkdir "$taken/$name" 2>/dev/null || continue
+        run_stage "$name" >"$taken/$name/report" || bad=$((bad + 1))
+        cat "$taken/$name/report"
+      done
+      exit $bad
+    ) &
+    lanes+=($!)
+  done
+  for lane in "${lanes[@]}"; do
+    wait "$lane"
+    failed=$((failed + $?))
+  done
+  lanes=()
+  rm -rf "$taken"
+  return $failed
 }
 
-# end_meanwhile: waits for them and reports. Its status is how many failed.
-end_meanwhile() {
-  local bad
-  [ -n "$meanwhile" ] || return 0
-  wait "$meanwhile"
-  bad=$?
-  meanwhile=
-  echo "meanwhile:"
-  cat "$out/logs/meanwhile.said"
-  return $bad
-}
+# column NAME NUMBER: one column of a stage's line in the table.
+column() { { stages; quick_stages; } | awk -v name="$1" -v at="$2" '$1 == name {print $at}'; }
 
-limit() { stages | awk -v name="$1" '$1 == name {print $2}'; }
-
-# run_stage NAME MINUTES: runs it in a process group of its own, within its time, and reports.
+# run_stage NAME: runs it in a process group of its own, within its time, and reports.
 run_stage() {
-  local name=$1 minutes=$2 log=$out/logs/$1.log notes=$out/logs/$1.notes began=$SECONDS status
+  local name=$1 minutes log=$out/logs/$1.log notes=$out/logs/$1.notes began=$SECONDS status
+  minutes=$(column "$name" 2)
   rm -f "$notes"
   mark=$$-$name-$RANDOM
   HOLDFAST_TEST_STAGE=$mark HOLDFAST_TEST_NOTES=$notes NO_COLOR=1 FORCE_COLOR=0 \
-    timeout --kill-after=10 "${minutes}m" nice -n "$niceness" "$top/build/test.sh" --inside "$name" >"$log" 2>&1 &
+    timeout --kill-after=10 "${minutes}m" "$top/build/test.sh" --inside "$name" >"$log" 2>&1 &
   running=$!
   wait "$running"
   status=$?
@@ -298,11 +310,11 @@ run_stage() {
   settle "$mark" "$log" || [ $status -ne 0 ] || status=1
   mark=
   if [ $status -eq 0 ]; then
-    printf 'ok    %-11s %4d s\n' "$name" $((SECONDS - began))
+    printf 'ok    %-14s %4d s\n' "$name" $((SECONDS - began))
     [ ! -e "$notes" ] || sed 's/^/      NOT CHECKED: /' "$notes"
     return 0
   fi
-  printf 'FAIL  %-11s %4d s\n' "$name" $((SECONDS - began))
+  printf 'FAIL  %-14s %4d s\n' "$name" $((SECONDS - began))
   [ $status -ne 124 ] && [ $status -ne 137 ] || echo "      it took more than $minutes minutes"
   # What failed comes first: of a test that hung, the end shows only what it left behind.
   { grep -aE -A4 '^ *--- FAIL|^panic: |running tests:' "$log" | head -n 60; echo "the end of it:"; tail -n 15 "$log"; } | sed -E 's/\x1b\[[0-9;]*m//g; s/^/      /' | cut -c1-300
@@ -311,29 +323,34 @@ run_stage() {
 }
 
 main() {
+  local chosen=("$@") name wanted=() first=() paired=() alone=() failed=0 began=$SECONDS
   case ${1:-} in
     --list) stages; return 0 ;;
-    --help | -h) sed -n '2,3s/^# //p' "$top/build/test.sh"; stages; return 0 ;;
-    --inside) "stage_$2"; return ;;
+    --help | -h) sed -n '2,5s/^# //p' "$top/build/test.sh"; stages; return 0 ;;
+    --inside) "stage_${2//-/_}"; return ;;
+    quick)
+      HOLDFAST_TEST_SINCE=$(git rev-parse --verify --quiet "${2:-HEAD}^{commit}") || die "There is no commit “${2:-HEAD}”."
+      export HOLDFAST_TEST_SINCE
+      mapfile -t chosen < <(quick_stages | awk '{print $1}')
+      ;;
+    '') mapfile -t chosen < <(names) ;;
+    *) for name in "$@"; do names | grep -qx -- "$name" || die "There is no stage “$name”. These are: $(names | paste -sd' ')"; done ;;
   esac
-  local chosen=("$@") name wanted=() now=() later=() failed=0 began=$SECONDS
-  [ $# -gt 0 ] || mapfile -t chosen < <(names)
   for name in "${chosen[@]}"; do
-    names | grep -qx -- "$name" || die "There is no stage “$name”. These are: $(names | paste -sd' ')"
     read -ra wanted <<<"${wanted[*]} $(needs "$name")"
+    case $(column "$name" 3) in
+      first) first+=("$name") ;;
+      compute) paired+=("$name") ;;
+      alone) alone+=("$name") ;;
+    esac
   done
   need_languages
   need_packages "${wanted[@]}"
   mkdir -p "$out/logs"
-  for name in "${chosen[@]}"; do
-    if [ $# -eq 0 ] && [[ $patient == *" $name "* ]]; then later+=("$name"); else now+=("$name"); fi
-  done
-  for name in "${now[@]}"; do
-    [ "$name" != go ] || [ ${#later[@]} -eq 0 ] || begin_meanwhile "${later[@]}"
-    run_stage "$name" "$(limit "$name")" || failed=$((failed + 1))
-  done
-  end_meanwhile
+  for name in "${first[@]}"; do run_stage "$name" || failed=$((failed + 1)); done
+  run_in_pairs "${paired[@]}"
   failed=$((failed + $?))
+  for name in "${alone[@]}"; do run_stage "$name" || failed=$((failed + 1)); done
   echo "took $(((SECONDS - began) / 60)) min $(((SECONDS - began) % 60)) s"
   echo "$((${#chosen[@]} - failed)) passed, $failed failed"
   [ $failed -eq 0 ]

@@ -24,15 +24,18 @@ func (f finding) String() string {
 	return fmt.Sprintf("%s:%d: %s", f.path, f.line, f.message)
 }
 
-// covers reports whether a pattern covers a package, both written as in rule.
+// covers reports whether a pattern of a rule matches a package.
 func covers(pattern, pkg string) bool {
 	if pattern == "..." {
 		return true
 	}
-	if tree, is := strings.CutSuffix(pattern, "/..."); is {
-		return pkg == tree || strings.HasPrefix(pkg, tree+"/")
+	pattern, withChildren := strings.CutSuffix(pattern, "/...")
+	elements := strings.Split(pkg, "/")
+	if depth := strings.Count(pattern, "/") + 1; withChildren && len(elements) > depth {
+		elements = elements[:depth]
 	}
-	return pattern == pkg
+	matched, _ := path.Match(pattern, strings.Join(elements, "/"))
+	return matched
 }
 
 func anyCovers(patterns []string, pkg string) bool {
@@ -85,6 +88,7 @@ func checkGo(module, file string, source []byte) []finding {
 	if ast.IsGenerated(tree) {
 		return found
 	}
+	found = append(found, checkWidth(file, source, tree, fset)...)
 	return append(found, checkDeclarations(file, pkg, inTest, tree, fset)...)
 }
 
@@ -127,7 +131,7 @@ func checkDeclarations(file, pkg string, inTest bool, tree *ast.File, fset *toke
 			found = append(found, finding{file, line(f.Pos()), "init works behind the reader's back: call it from where it is needed"})
 		}
 	}
-	if !inTest && anyCovers(pure, pkg) {
+	if !inTest && anyCovers(pure, pkg) && !anyCovers(areaAdapters, pkg) {
 		found = append(found, checkClock(file, tree, fset)...)
 	}
 	return found

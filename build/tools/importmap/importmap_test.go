@@ -55,6 +55,17 @@ var forbiddenImports = []struct{ file, imported string }{
 	{"app/imports/source.go", "github.com/xuri/excelize/v2"},
 	{"sync/discovery/nearby.go", "holdfast/backend/engine/record"},
 	{"sync/sim/sim.go", "math/rand"},
+	{"backend/desk/desk.go", "holdfast/backend/itsm/governance"},
+	{"backend/engine/config/load.go", "holdfast/backend/itsm/change"},
+	{"app/api/records.go", "holdfast/backend/itsm/ticket/httpapi"},
+	{"app/api/records.go", "holdfast/backend/exchange"},
+	{"app/program/site.go", "holdfast/backend/itsm/ticket/module"},
+	{"backend/itsm/ticket/service/merge.go", "holdfast/backend/itsm"},
+	{"backend/itsm/ticket/service/merge.go", "holdfast/app/api"},
+	{"backend/itsm/ticket/httpapi/tickets.go", "holdfast/app/program"},
+	{"backend/itsm/newarea/kinds.go", "holdfast/backend/desk"},
+	{"backend/exchange/table.go", "holdfast/app/api"},
+	{"backend/engine/config/load.go", "holdfast/backend/desk"},
 }
 
 func TestForbiddenImportsAreFound(t *testing.T) {
@@ -98,6 +109,11 @@ func TestAllowedImportsAreLeftAlone(t *testing.T) {
 		{"main.go", "holdfast/app/desktop"},
 		{"app/api/api.go", "github.com/danielgtaylor/huma/v2"},
 		{"sync/sim/sim.go", "math/rand/v2"},
+		{"backend/itsm/newarea/service/module.go", "holdfast/backend/desk"},
+		{"backend/itsm/newarea/service/jobs.go", "holdfast/app/scheduler"},
+		{"backend/itsm/newarea/httpapi/routes.go", "github.com/danielgtaylor/huma/v2"},
+		{"backend/itsm/newarea/module/area_test.go", "holdfast/app/apptest"},
+		{"backend/itsm/areas.go", "holdfast/backend/itsm/newarea/module"},
 	} {
 		if found := check("holdfast", c.file, []byte(importing("p", c.imported))); len(found) != 0 {
 			t.Errorf("%s may import %s, but: %v", c.file, c.imported, found)
@@ -117,6 +133,8 @@ func TestShape(t *testing.T) {
 		{"clock in a pure package", "backend/itsm/ticket/a.go", "package ticket\n\nimport \"time\"\n\nvar now = time.Now\n", "time.Now"},
 		{"clock in a pure package's test", "backend/itsm/ticket/a_test.go", "package ticket\n\nimport \"time\"\n\nvar now = time.Now\n", ""},
 		{"time without a clock", "backend/itsm/ticket/a.go", "package ticket\n\nimport \"time\"\n\nconst d = time.Second\n", ""},
+		{"long line", "app/api/a.go", "package api\n\nvar a = 1" + strings.Repeat(" + 1", 40) + "\n", "columns"},
+		{"long message", "app/api/a.go", "package api\n\nvar a = \"" + strings.Repeat("word ", 40) + "\"\n", ""},
 		{"does not parse", "backend/itsm/ticket/a.go", "package", "cannot be parsed"},
 		{"promise", "frontend/src/app/a.ts", "// TO" + "DO: later\n", "a promise"},
 		{"promise in prose", "build/docs/a.md", "a TO" + "DO list\n", ""},
@@ -133,7 +151,6 @@ func TestShape(t *testing.T) {
 		{"silenced linter after code", "frontend/src/app/a.ts", "const a = b + c + d;\n// eslint-dis" + "able-next-line\n", "silenced"},
 		{"machine path", "build/run.sh", "cd /ro" + "ot/x\n", "one machine"},
 		{"machine path of Windows", "backend/desk/a.go", "package desk\n\nconst p = `C:\\Us" + "ers\\ana`\n", "one machine"},
-		{"machine path in a mocked answer", "frontend/e2e/mock/areas.ts", "const folder = '/ho" + "me/ana/x';\n", ""},
 		{"registry", "frontend/.npmrc", "registry=https://registry.np" + "mjs.org\n", "registry's host"},
 		{"binary", "build/appicon.png", "\x00/ro" + "ot/", ""},
 		{"fixture", "backend/desk/testdata/a.go", "package", ""},
@@ -184,7 +201,7 @@ func TestRepositoryIsReadThroughGit(t *testing.T) {
 	for path, content := range map[string]string{
 		"go.mod":                       "module example.org/thing\n\ngo 1.26\n",
 		".gitignore":                   "node_modules/\n",
-		"backend/itsm/ticket/a.go":          "package ticket\n\nimport _ \"example.org/thing/app/api\"\n",
+		"backend/itsm/ticket/a.go":     "// Package ticket is an example.\npackage ticket\nimport _ \"example.org/thing/app/api\"\n",
 		"frontend/node_modules/x/a.go": "package util\n",
 	} {
 		full := filepath.Join(root, path)
@@ -213,5 +230,21 @@ func TestFolderWithoutGitIsAnError(t *testing.T) {
 	t.Setenv("GIT_CEILING_DIRECTORIES", os.TempDir())
 	if _, _, err := checkRepository(t.TempDir()); err == nil {
 		t.Fatal("a folder that git does not know passed")
+	}
+}
+
+func TestPackagesNeedADocCommentAndSmallTypes(t *testing.T) {
+	var methods strings.Builder
+	for i := range methodsMax + 1 {
+		fmt.Fprintf(&methods, "func (*Store) m%d() {}\n", i)
+	}
+	survey := newPackageSurvey()
+	survey.add("app/a/a.go", []byte("package a\n"+methods.String()))
+	survey.add("app/a/a_test.go", []byte("// Package a is tested here.\npackage a\n"))
+	survey.add("backend/engine/store/doc.go", []byte("// Package store stores.\npackage store\n"))
+	survey.add("backend/engine/store/store.go", []byte("package store\n"+methods.String()))
+	found := survey.findings()
+	if len(found) != 2 || found[0].path != "app/a" || found[1].path != "app/a.Store" {
+		t.Errorf("found %v, want the missing doc comment and the large type of app/a", found)
 	}
 }

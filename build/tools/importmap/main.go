@@ -46,6 +46,7 @@ func checkRepository(root string) (found []finding, count int, err error) {
 	if err != nil {
 		return nil, 0, err
 	}
+	survey := newPackageSurvey()
 	for _, raw := range bytes.Split(bytes.TrimSuffix(out, []byte{0}), []byte{0}) {
 		source, err := fs.ReadFile(tree, string(raw))
 		if errors.Is(err, fs.ErrNotExist) {
@@ -55,14 +56,15 @@ func checkRepository(root string) (found []finding, count int, err error) {
 			return nil, 0, err
 		}
 		count++
+		survey.add(string(raw), source)
 		found = append(found, check(module, string(raw), source)...)
 	}
-	return found, count, nil
+	return append(found, survey.findings()...), count, nil
 }
 
 // check gives what is wrong with one file.
 func check(module, file string, source []byte) []finding {
-	if strings.Contains("/"+file, "/testdata/") || strings.Contains("/"+file, "/node_modules/") {
+	if isForeign(file) {
 		return nil
 	}
 	found := checkText(file, source)
@@ -83,4 +85,9 @@ func moduleOf(tree fs.FS) (string, error) {
 		}
 	}
 	return "", errors.New("go.mod names no module")
+}
+
+// isForeign reports whether a file is test input or a dependency, to which no rule applies.
+func isForeign(file string) bool {
+	return strings.Contains("/"+file, "/testdata/") || strings.Contains("/"+file, "/node_modules/")
 }

@@ -18,7 +18,7 @@ type mark struct {
 
 // The patterns are written in pieces so that this file does not break its own rules.
 var marks = []mark{
-	{regexp.MustCompile(`/ho` + `me/[a-z]|/ro` + `ot/|/Us` + `ers/[A-Za-z]|[A-Z]:\\\\?Us` + `ers\\|/wo` + `rk/(main|steer` + `ing|shared)`), isOurs, nil,
+	{regexp.MustCompile(`/ho` + `me/[a-z]|/ro` + `ot/|/Us` + `ers/[A-Za-z]|[A-Z]:\\\\?Us` + `ers\\|/wo` + `rk/(main|steer` + `ing|shared)`), nil, nil,
 		"a path of one machine: another has none such"},
 	{regexp.MustCompile(`(proxy|sum)[.]go` + `lang[.]org|registry[.]np` + `mjs|deb[.]deb` + `ian[.]org`), nil, nil,
 		"a registry's host: machines are set up to use their own"},
@@ -29,9 +29,6 @@ var marks = []mark{
 	{regexp.MustCompile(`no` + `lint|eslint-dis` + `able|@ts-ig` + `nore|@ts-noc` + `heck|\bas a` + `ny\b`), isCode, isReason,
 		"a silenced warning: mend what it warns of, or give the reason on the line before"},
 }
-
-// isOurs leaves out the data that stands in for a real program's answers.
-func isOurs(file string) bool { return !strings.Contains(file, "/mock/") }
 
 // isReason tells a comment with a few words from other lines.
 func isReason(line string) bool {

@@ -1,0 +1,49 @@
+# shellcheck shell=bash
+# The stages of ./build/test.sh quick. They check only what differs from the commit in HOLDFAST_TEST_SINCE, and what depends on it.
+# They leave out the race detector, slow tests, scenarios, journeys and the Go linters, so a full run must still follow before a merge.
+
+quick_stages() {
+  cat <<'TABLE'
+quick-shape     3 compute  formatting, imports and line widths
+quick-frontend  6 compute  the frontend's types, and ESLint and Prettier on its changed files
+quick-go       10 alone    the affected Go tests
+quick-vitest    6 alone    the affected unit tests of the frontend
+TABLE
+}
+
+# changed_files: committed, uncommitted and new files, with both names of a moved one.
+changed_files() { git diff --name-only --no-renames "$HOLDFAST_TEST_SINCE" && git ls-files --others --exclude-standard; }
+
+# changed_frontend PATTERN: those of them below frontend/ that match and still exist, relative to that folder.
+changed_frontend() {
+  local file
+  changed_files | sed -n 's|^frontend/||p' | grep -E "$1" | while read -r file; do [ ! -e "frontend/$file" ] || echo "$file"; done
+}
+
+stage_quick_shape() {
+  stage_format && go -C build/tools run ./importmap -root "$top" || return 1
+  go -C build/tools test ./...
+}
+
+stage_quick_frontend() {
+  local files
+  changed_files | grep '^frontend/' >/dev/null || return 0
+  mapfile -t files < <(changed_frontend '\.(tsx?|m?js)$')
+  npm_script types || return 1
+  [ ${#files[@]} -gt 0 ] || return 0
+  cd frontend && npm exec --no -- eslint --max-warnings 0 --no-warn-ignored "${files[@]}" && npm exec --no -- prettier --check "${files[@]}"
+}
+
+stage_quick_go() {
+  local packages slow
+  packages=$(changed_files | testplan affected) && slow=$(testplan slow-tests) || return 1
+  [ -n "$packages" ] || return 0
+  CGO_ENABLED=0 go_test -skip "$slow" $packages
+}
+
+stage_quick_vitest() {
+  local files
+  mapfile -t files < <(changed_frontend '^(src|test)/')
+  [ ${#files[@]} -gt 0 ] || return 0
+  interface_modules && cd frontend && npm exec --no -- vitest related --run --passWithNoTests "${files[@]}"
+}

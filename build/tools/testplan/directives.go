@@ -1,0 +1,61 @@
+package main
+
+import (
+	"fmt"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"slices"
+	"strings"
+)
+
+const (
+	slowDirective   = "//holdfast:slow"
+	serialDirective = "//holdfast:serial"
+)
+
+// readDirectives adds the tests and directives of one test file to the package. If source is nil, the file is read.
+func (p *goPackage) readDirectives(file string, source any) error {
+	tree, err := parser.ParseFile(token.NewFileSet(), file, source, parser.ParseComments|parser.SkipObjectResolution)
+	if err != nil {
+		return err
+	}
+	for _, group := range tree.Comments {
+		if group.End() < tree.Package {
+			p.slow = p.slow || hasDirective(group, slowDirective)
+			p.serial = p.serial || hasDirective(group, serialDirective)
+		}
+	}
+	for _, declaration := range tree.Decls {
+		test, is := declaration.(*ast.FuncDecl)
+		switch {
+		case !is || test.Recv != nil || !strings.HasPrefix(test.Name.Name, "Test") && !strings.HasPrefix(test.Name.Name, "Fuzz"):
+		case hasDirective(test.Doc, slowDirective):
+			p.slowTests = append(p.slowTests, test.Name.Name)
+		default:
+			p.otherTests = append(p.otherTests, test.Name.Name)
+		}
+	}
+	return nil
+}
+
+func hasDirective(group *ast.CommentGroup, directive string) bool {
+	return group != nil && slices.ContainsFunc(group.List, func(comment *ast.Comment) bool { return comment.Text == directive })
+}
+
+// slowPattern returns the pattern for go test's -run and -skip that matches the slow tests. One pattern serves all packages, so it is an
+// error for an unmarked test to share a name with a slow one: it would be skipped in one stage and missed by the other.
+func slowPattern(packages []*goPackage) (string, error) {
+	var names []string
+	for _, p := range packages {
+		names = append(names, p.slowTests...)
+	}
+	for _, p := range packages {
+		for _, name := range p.otherTests {
+			if slices.Contains(names, name) {
+				return "", fmt.Errorf("%s in %s has the name of a slow test in another package; rename one of them", name, p.folder)
+			}
+		}
+	}
+	return "^(" + strings.Join(names, "|") + ")$", nil
+}

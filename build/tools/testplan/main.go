@@ -1,0 +1,65 @@
+// Command testplan tells build/test.sh which Go tests to run. It reads directives in the test files:
+//
+//	//holdfast:slow     above a test: it runs only in the stage "slow", without the race detector.
+//	//holdfast:slow     above a package clause: the same for every test of the package.
+//	//holdfast:serial   above a package clause: its tests start no goroutines, so the race detector would only slow them down.
+//
+// The commands print one item a line:
+//
+//	testplan slow-tests          the -run pattern that matches the marked tests
+//	testplan with-slow-tests     the packages that have marked tests
+//	testplan without-race        the packages that are slow or serial as a whole
+//	testplan affected            the packages that the files named on standard input affect, without the slow ones
+package main
+
+import (
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+)
+
+func main() {
+	root := flag.String("root", "../..", "folder of the repository")
+	flag.Parse()
+	lines, err := run(*root, flag.Arg(0), os.Stdin)
+	if err != nil {
+		fmt.Fprintln(os.Stderr, "testplan:", err)
+		os.Exit(2)
+	}
+	for _, line := range lines {
+		fmt.Println(line)
+	}
+}
+
+func run(root, command string, input io.Reader) ([]string, error) {
+	packages, err := listPackages(root)
+	if err != nil {
+		return nil, err
+	}
+	switch command {
+	case "slow-tests":
+		pattern, err := slowPattern(packages)
+		return []string{pattern}, err
+	case "with-slow-tests":
+		return folders(packages, func(p *goPackage) bool { return len(p.slowTests) > 0 && !p.slow && !p.serial }), nil
+	case "without-race":
+		return folders(packages, func(p *goPackage) bool { return p.slow || p.serial }), nil
+	case "affected":
+		changed, err := io.ReadAll(input)
+		affected := affectedBy(packages, strings.Split(strings.TrimSpace(string(changed)), "\n"))
+		return folders(packages, func(p *goPackage) bool { return affected[p.ImportPath] && !p.slow }), err
+	}
+	return nil, errors.New("name one of the commands slow-tests, with-slow-tests, without-race and affected")
+}
+
+func folders(packages []*goPackage, wanted func(*goPackage) bool) (found []string) {
+	for _, p := range packages {
+		if wanted(p) {
+			found = append(found, "./"+p.folder)
+		}
+	}
+	return found
+}

@@ -1,0 +1,54 @@
+package main
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+)
+
+// goPackage is one package of the module. The exported fields are those of go list.
+type goPackage struct {
+	ImportPath, Dir           string
+	Imports                   []string
+	TestImports, XTestImports []string
+	TestGoFiles, XTestGoFiles []string
+
+	folder                string // relative to the repository, with slashes
+	slow, serial          bool
+	slowTests, otherTests []string
+}
+
+// listPackages returns the packages of the module in root, with the directives of their test files.
+func listPackages(root string) (packages []*goPackage, err error) {
+	if root, err = filepath.Abs(root); err != nil {
+		return nil, err
+	}
+	list := exec.Command("go", "list", "-e", "-json=ImportPath,Dir,Imports,TestImports,XTestImports,TestGoFiles,XTestGoFiles", "./...")
+	list.Dir, list.Stderr = root, os.Stderr
+	out, err := list.Output()
+	if err != nil {
+		return nil, fmt.Errorf("listing packages: %w", err)
+	}
+	for decoder := json.NewDecoder(bytes.NewReader(out)); decoder.More(); {
+		p := &goPackage{}
+		if err := decoder.Decode(p); err != nil {
+			return nil, err
+		}
+		folder, err := filepath.Rel(root, p.Dir)
+		if err != nil {
+			return nil, err
+		}
+		p.folder = filepath.ToSlash(folder)
+		for _, name := range slices.Concat(p.TestGoFiles, p.XTestGoFiles) {
+			if err := p.readDirectives(filepath.Join(p.Dir, name), nil); err != nil {
+				return nil, err
+			}
+		}
+		packages = append(packages, p)
+	}
+	return packages, nil
+}

@@ -1,0 +1,57 @@
+package main
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+)
+
+func TestAChangeAffectsThePackagesThatDependOnIt(t *testing.T) {
+	packages := []*goPackage{
+		{ImportPath: "main", folder: ".", Imports: []string{"desk"}},
+		{ImportPath: "desk", folder: "backend/desk", Imports: []string{"record"}},
+		{ImportPath: "record", folder: "backend/record", XTestImports: []string{"fixture"}},
+		{ImportPath: "fixture", folder: "backend/fixture"},
+	}
+	for file, want := range map[string]string{
+		"backend/record/edit.go":          "desk main record",
+		"backend/desk/starter/teams.yaml": "desk main",
+		"backend/record/edit_test.go":     "record",
+		"backend/fixture/fixture.go":      "fixture record",
+		"main.go":                         "main",
+		"go.mod":                          "desk fixture main record",
+		"README.md":                       "",
+		"build/test.sh":                   "",
+		"":                                "",
+	} {
+		if got := strings.Join(slices.Sorted(maps.Keys(affectedBy(packages, []string{file}))), " "); got != want {
+			t.Errorf("%q affects %q, want %q", file, got, want)
+		}
+	}
+}
+
+func parsed(t *testing.T, source string) *goPackage {
+	t.Helper()
+	p := &goPackage{}
+	if err := p.readDirectives("a_test.go", source); err != nil {
+		t.Fatal(err)
+	}
+	return p
+}
+
+func TestDirectivesMarkTestsAndPackages(t *testing.T) {
+	marked := parsed(t, "package a\n// It tries every byte.\n//\n"+slowDirective+"\nfunc TestA() {}\nfunc TestB() {}\n")
+	if pattern, err := slowPattern([]*goPackage{marked}); err != nil || pattern != "^(TestA)$" || marked.slow {
+		t.Errorf("the pattern is %q, %v, and the package is slow: %v", pattern, err, marked.slow)
+	}
+	if p := parsed(t, slowDirective+"\n\npackage a\n"); !p.slow || p.serial {
+		t.Errorf("the package is %+v, want slow only", p)
+	}
+	if p := parsed(t, serialDirective+"\n\npackage a\n"); p.slow || !p.serial {
+		t.Errorf("the package is %+v, want serial only", p)
+	}
+	if _, err := slowPattern([]*goPackage{marked, parsed(t, "package b\nfunc TestA() {}\n")}); err == nil {
+		t.Error("an unmarked test with the name of a slow one was accepted, although it would never run")
+	}
+}
