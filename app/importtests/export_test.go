@@ -62,6 +62,8 @@ func TestAnExportBringsEveryKindWhole(t *testing.T) {
 }
 
 // Importing any list that Holdfast exported detects its kind and finds nothing to change.
+//
+//holdfast:slow
 func TestAnyListThatHoldfastWroteIsKnownAgain(t *testing.T) {
 	p := apptest.New(t, apptest.WithSample())
 	apptest.Post[api.RecordView](t, p, "/records/location", apptest.CreateBody("title", "Building 4"))

@@ -115,6 +115,7 @@ func configurationState(t *testing.T, c *configsync.Service) (published config.H
 	return c.InForce().Commit, draft
 }
 
+//holdfast:slow
 func TestAnyDamagedFileOfTheConfigurationIsMended(t *testing.T) {
 	p, folder := foundWithDraft(t)
 	published, draft := configurationState(t, p.site.config)

@@ -20,6 +20,8 @@ var spared = []string{
 
 // TestAnyDamagedFileOfADataFolderIsRepaired damages each file of a data folder in turn, except those of the configuration, which have
 // their own test. The program must start with its ticket and keep working.
+//
+//holdfast:slow
 func TestAnyDamagedFileOfADataFolderIsMended(t *testing.T) {
 	plain := t.TempDir()
 	p := foundSite(t, plain)

@@ -11,6 +11,8 @@ import (
 const ticketDiskBytes = 5 << 10
 
 // Scenario 31, by size: what 6,000 more tickets add to the folder, with their history and the index.
+//
+//holdfast:slow
 func TestWhatATicketTakesOnTheDisk(t *testing.T) {
 	const few, more = 2_000, 6_000
 	folder := t.TempDir()

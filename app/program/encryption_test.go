@@ -169,6 +169,8 @@ func filesLeaking(t *testing.T, folder string, records ...record.ID) []string {
 
 // TestAnEncryptedFolderSaysNothing searches the whole folder for plain text: while the program runs with an indexed ticket and a
 // pending import, which is also what a crash leaves, and after it has closed.
+//
+//holdfast:slow
 func TestAnEncryptedFolderSaysNothing(t *testing.T) {
 	plain := t.TempDir()
 	p := foundSite(t, plain)
@@ -271,6 +273,7 @@ func TestKeyringMissingOrChanged(t *testing.T) {
 	checkOpens(t, folder, datafolder.Keys{Keyring: changed}, made)
 }
 
+//holdfast:slow
 func TestPassphraseWrong(t *testing.T) {
 	folder, recovery, made := foundEncrypted(t, datafolder.Keys{Passphrase: passphrase})
 	checkRefused(t, folder, datafolder.Keys{}, vault.PassphraseMissing, "HOLDFAST_PASSPHRASE")

@@ -141,6 +141,8 @@ func saveSnapshot(t *testing.T, p *Program) {
 
 // A desktop is closed or killed repeatedly while it and its site work, online or offline. After each start, the lists from the snapshot
 // and later changes must equal rebuilt lists.
+//
+//holdfast:slow
 func TestListsFromTheDiskAreThoseMadeAnew(t *testing.T) {
 	p := foundSite(t, t.TempDir())
 	defer func() { closeProgram(t, p) }()

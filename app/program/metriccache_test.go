@@ -37,6 +37,7 @@ func threeYearsOfTickets(count int) string {
 	return strings.Join(lines, "\n")
 }
 
+//holdfast:slow
 func TestFiguresOfTheFileAreThoseMadeAnew(t *testing.T) {
 	folder := t.TempDir()
 	p := foundSite(t, folder)

@@ -94,6 +94,7 @@ func TestAStopBetweenTwoBranchesLeavesADraftThatFollows(t *testing.T) {
 	}
 }
 
+//holdfast:slow
 func TestPublicationsThatMeetAreMerged(t *testing.T) {
 	p := foundSite(t, t.TempDir())
 	defer closeProgram(t, p)
@@ -136,6 +137,8 @@ func TestPublicationsThatMeetAreMerged(t *testing.T) {
 }
 
 // Publishing twice before either is decided causes no conflict with oneself, whether or not others publish meanwhile.
+//
+//holdfast:slow
 func TestSeveralPublicationsThatWait(t *testing.T) {
 	for name, other := range map[string]string{"nobody else publishes": "", "somebody publishes meanwhile": category} {
 		t.Run(name, func(t *testing.T) {

@@ -11,6 +11,8 @@ import (
 )
 
 // However often the configuration is published, each record holds few publications, and a device that joins late gets all of them.
+//
+//holdfast:slow
 func TestPublicationsFillOneVolumeAfterAnother(t *testing.T) {
 	p := foundSite(t, t.TempDir())
 	defer closeProgram(t, p)

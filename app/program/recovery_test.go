@@ -126,6 +126,7 @@ func checkRecovered(t *testing.T, folder string, ids ...record.ID) {
 	}
 }
 
+//holdfast:slow
 func TestARecoveryThatCrashesAtAnyStepIsRunAgain(t *testing.T) {
 	folder, key, agreed, waiting := siteWithLostNodes(t)
 	before := filepath.Join(t.TempDir(), "data")
@@ -211,6 +212,7 @@ func siteWithBackup(t *testing.T) (p *Program, file, key string, id record.ID) {
 	return p, file, key, id
 }
 
+//holdfast:slow
 func TestARestoreThatCrashesAtAnyStepIsRunAgain(t *testing.T) {
 	p, file, key, id := siteWithBackup(t)
 	closeProgram(t, p)

@@ -118,6 +118,8 @@ func conflictsOf(t *testing.T, p *apptest.App, id record.ID) map[string]api.Conf
 var conflictingRules = []record.Rule{record.RuleRegister, record.RuleText, record.RuleUnique}
 
 // For every kind and every field that two people can edit concurrently, a conflict is listed for review and can be resolved there.
+//
+//holdfast:slow
 func TestEveryConflictIsShownAndCanBeSettled(t *testing.T) {
 	p := apptest.New(t)
 	c := &genericClient{kinds: apptest.Get[api.KindList](t, p, "/kinds").Kinds, pairs: map[string][2]string{}}

@@ -148,6 +148,8 @@ func TestPeopleNoteNoBreaches(t *testing.T) {
 
 // TestBreachesAreNotedOnceInEveryOrder lets answers come late, and leaders that are behind propose again what they had seen. In the end what is noted is what
 // is true.
+//
+//holdfast:slow
 func TestBreachesAreNotedOnceInEveryOrder(t *testing.T) {
 	rapid.Check(t, func(r *rapid.T) {
 		b := promising(t)

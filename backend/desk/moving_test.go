@@ -269,6 +269,8 @@ func TestATakenPlaceDoesNotKeepATicketFromArriving(t *testing.T) {
 
 // TestMovesHappenOnceInEveryOrder lets three devices, of which one is late, and leaders, of which some are behind, work on one ticket in any order. However it
 // goes: it arrives once, with everything that was said, and nothing that was typed is neither there nor up for review.
+//
+//holdfast:slow
 func TestMovesHappenOnceInEveryOrder(t *testing.T) {
 	rapid.Check(t, func(r *rapid.T) {
 		b := twoSites(t)

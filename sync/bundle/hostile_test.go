@@ -35,6 +35,7 @@ func smallBundle(t testing.TB) (raw []byte, a, b *device) {
 // refusals are the codes that a part that is not as it was written may be refused with.
 var refusals = []fault.Code{bundle.Altered, bundle.Truncated, bundle.NotABundle, fault.NewerFormat}
 
+//holdfast:slow
 func TestFlippedBitsInEveryByteAndEveryCutAreRefused(t *testing.T) {
 	raw, _, b := smallBundle(t)
 	if _, err := bundle.Check(t.Context(), bytes.NewReader(raw)); err != nil {
@@ -236,6 +237,8 @@ func FuzzInside(f *testing.F) {
 }
 
 // A bundle is written and read in bounded memory, however large it is.
+//
+//holdfast:slow
 func TestMemoryDoesNotGrowWithTheBundle(t *testing.T) {
 	w := newWorld(t)
 	a, b := w.add("Ana", enrol.Desktop, "LYO"), w.add("Ben", enrol.Desktop, "LYO")

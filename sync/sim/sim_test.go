@@ -1,3 +1,5 @@
+//holdfast:slow
+
 package sim
 
 import (

@@ -99,6 +99,7 @@ func drawToy(t *rapid.T, n int) toy {
 	}
 }
 
+//holdfast:slow
 func TestListEqualsThePlainWay(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		table, model := newTable(), map[int]toy{}

@@ -37,6 +37,8 @@ func TestMain(m *testing.M) {
 
 // The program is killed before each write to the search index, including while the index is built and rebuilt. After a restart, search
 // results match the records.
+//
+//holdfast:slow
 func TestAStopAtAnyWriteLeavesASearchThatAgrees(t *testing.T) {
 	whole := func(dir string) {
 		if err := fillIndex(dir, nil); err != nil {
@@ -68,6 +70,8 @@ func TestAStopAtAnyWriteLeavesASearchThatAgrees(t *testing.T) {
 }
 
 // Wherever the program is killed, what is left of an encrypted index contains no plaintext.
+//
+//holdfast:slow
 func TestAStopAtAnyWriteLeavesNothingInTheClear(t *testing.T) {
 	t.Setenv(childEncrypts, "yes")
 	signs := plaintextMarkers()

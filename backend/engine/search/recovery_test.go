@@ -136,6 +136,8 @@ func recoverAndCheck(t *testing.T, dir string, key []byte, steps int, when strin
 
 // Each file of an index is damaged in turn: truncated, or with wrong bytes or pages throughout. The index is reset each time. It never
 // crashes or blocks, and never claims to contain what it does not.
+//
+//holdfast:slow
 func TestADamagedIndexIsMadeAnew(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "search")
 	if err := fillIndex(dir, nil); err != nil {

@@ -30,6 +30,8 @@ const (
 
 // Scenario 17: other programs fill the disk during a compaction. Badger writes through memory maps, so the process dies as if killed.
 // The next start reports a full disk; once there is space, all data is present and the compaction completes.
+//
+//holdfast:slow
 func TestACompactionOnAFullDiskLosesNothing(t *testing.T) {
 	onSmallDisk(t, map[string]func(*testing.T, string){"all": compactOnAFullDisk, "compact": compactUntilFull})
 }

@@ -83,6 +83,8 @@ func (y *saveLog) check(t *testing.T, s *Store) {
 }
 
 // TestACrashAtAnyWriteLosesNoAcknowledgedSave is scenario 16 for the journal, both with and without the database.
+//
+//holdfast:slow
 func TestAStopAtAnyWriteLosesNoAnsweredSave(t *testing.T) {
 	for stopAt := 1; ; stopAt++ {
 		dir := t.TempDir()

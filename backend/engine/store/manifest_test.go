@@ -26,6 +26,8 @@ func changeSetOffsets(raw []byte) []int {
 
 // A manifest truncated at any point lists tables that are gone and omits newer ones, which Badger would delete. No commit may be lost,
 // and the visible data must be consistent.
+//
+//holdfast:slow
 func TestAManifestWithoutItsEndLosesNothing(t *testing.T) {
 	for name, key := range map[string]string{"plain": "", "encrypted": "0123456789abcdef0123456789abcdef"} {
 		t.Run(name, func(t *testing.T) {

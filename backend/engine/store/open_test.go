@@ -123,6 +123,8 @@ func TestADamagedDatabaseIsSetAsideAndFilledAgain(t *testing.T) {
 }
 
 // TestADamagedDatabaseIsSalvaged uses a device without peers, whose only database loses a bit or a file.
+//
+//holdfast:slow
 func TestADamagedDatabaseGivesWhatProvesItself(t *testing.T) {
 	ctx := context.Background()
 	for name, spoil := range map[string]func(t testing.TB, dir string){

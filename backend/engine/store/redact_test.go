@@ -82,6 +82,8 @@ func waitForPurge(t *testing.T, stores ...*Store) {
 
 // TestErasedDataLeavesEveryDisk erases a title with its history, and a comment with its file, from two replicas. A third imports their
 // state later.
+//
+//holdfast:slow
 func TestWhatIsRemovedForGoodLeavesEveryDisk(t *testing.T) {
 	ctx := context.Background()
 	cfgA, cfgB := configIn(t.TempDir(), newSigner("A")), configIn(t.TempDir(), newSigner("B"))

@@ -496,6 +496,7 @@ func nestedYAML(levels int) string {
 	return b.String()
 }
 
+//holdfast:slow
 func FuzzLoad(f *testing.F) {
 	original, err := config.Starter()
 	if err != nil {

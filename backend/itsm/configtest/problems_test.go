@@ -86,6 +86,8 @@ func TestOneMistakeIsToldOnce(t *testing.T) {
 
 // However a line of the starter configuration is corrupted, loading reports problems and does not crash. No check relies on an earlier
 // one having rejected the input.
+//
+//holdfast:slow
 func TestAnySpoiltLineIsSurvived(t *testing.T) {
 	whole := starter(t)
 	const every = 53 // only a sample, because all lines would take minutes

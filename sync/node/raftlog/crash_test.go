@@ -114,6 +114,8 @@ func killAfter(t *testing.T, path string, acknowledgements int) (last uint64) {
 }
 
 // A flipped bit anywhere in the file never crashes the program, and no entry is ever read incorrectly.
+//
+//holdfast:slow
 func TestFlippedBitsAreFoundOut(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "log")
 	s := openAt(t, path)

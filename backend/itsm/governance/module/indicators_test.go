@@ -308,6 +308,7 @@ var indicatorScenarios = map[string]func(indicatorSite){
 	},
 }
 
+//holdfast:slow
 func TestEveryIndicatorTurnsFromGreenToRed(t *testing.T) {
 	t.Parallel()
 	for _, key := range governance.IndicatorKeys() {

@@ -24,6 +24,7 @@ import (
 	governanceapi "holdfast/backend/itsm/governance/httpapi"
 )
 
+//holdfast:slow
 func TestAPersonIsFoundGivenOutAndRemoved(t *testing.T) {
 	p := apptest.New(t, apptest.Frozen())
 	eva := p.Create(t, "person", apptest.Fields{"title": "Eva Lünd", "email": "eva@n.example", "login": "elund77"})

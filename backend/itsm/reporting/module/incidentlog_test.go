@@ -79,6 +79,7 @@ func expectedMetrics(incidents [][]map[string]string, from, to time.Time) map[st
 	return all
 }
 
+//holdfast:slow
 func TestFiguresEqualThoseStraightFromTheLog(t *testing.T) {
 	raw, err := os.ReadFile(testinput.Shared("data/incident_event_log.csv"))
 	if err != nil {
