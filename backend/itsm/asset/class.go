@@ -2,18 +2,19 @@ package asset
 
 import "slices"
 
-// Class is a sort of asset as the configuration defines it. What is known of its assets beside the fields that all have are fields of the organisation's own.
+// Class is a configured asset class (CI class). The attributes that are specific to a class are custom fields.
 type Class struct {
-	Key    string // records hold it
+	Key    string // stored in records
 	Label  string
-	Parent string // the key of the class that it is a sort of; "": of none
+	Parent string // the key of the parent class; empty for a top-level class
 	Icon   string
-	// Relations are the keys of what its assets can be to others, beside what any records can be to each other; nil: whatever its parent allows, and all without one.
+	// Relations are the keys of the relation types that its assets may have, in addition to those open to all records. If nil, they are
+	// inherited from the parent, or unrestricted if there is no parent.
 	Relations []string
-	Unused    bool // nobody chooses it any more
+	Unused    bool // the class can no longer be selected
 }
 
-// Icons are the names of the pictures that classes can have.
+// Icons returns the names of the icons that a class can have.
 func Icons() []string {
 	return []string{
 		"access-point", "application", "certificate", "cluster", "computer", "database", "desktop", "device", "domain", "internet", "laptop", "network", "phone",
@@ -21,7 +22,7 @@ func Icons() []string {
 	}
 }
 
-// Lineage gives a class with those that it is a sort of, the nearest first. A circle ends it.
+// Lineage returns a class followed by its ancestors, nearest first. It stops at a cycle.
 func Lineage(classes []Class, key string) []Class {
 	var line []Class
 	for key != "" {
@@ -35,18 +36,18 @@ func Lineage(classes []Class, key string) []Class {
 	return line
 }
 
-// Sorts gives the keys of a class and of all that are a sort of it.
+// WithSubclasses returns the keys of a class and all its descendants.
 func Sorts(classes []Class, key string) []string {
-	var sorts []string
+	var keys []string
 	for _, class := range classes {
 		if slices.ContainsFunc(Lineage(classes, class.Key), func(c Class) bool { return c.Key == key }) {
-			sorts = append(sorts, class.Key)
+			keys = append(keys, class.Key)
 		}
 	}
-	return sorts
+	return keys
 }
 
-// RelationsOf gives the keys of what assets of a class can be to others; nil: whatever there is.
+// RelationsOf returns the relation types that assets of a class may have, or nil if all are allowed.
 func RelationsOf(classes []Class, key string) []string {
 	for _, class := range Lineage(classes, key) {
 		if class.Relations != nil {
@@ -56,7 +57,7 @@ func RelationsOf(classes []Class, key string) []string {
 	return nil
 }
 
-// IconOf gives the name of the picture of a class: its own, or that of the nearest class that it is a sort of; "": none has one.
+// IconOf returns the icon of a class or of its nearest ancestor that has one, or "".
 func IconOf(classes []Class, key string) string {
 	for _, class := range Lineage(classes, key) {
 		if class.Icon != "" {

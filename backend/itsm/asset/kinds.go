@@ -1,4 +1,7 @@
-// Package asset defines what the organisation runs on: the devices that people hold, and the servers, networks and programs behind its services.
+// Package asset defines the assets of the CMDB: end-user devices, and the servers, networks and software behind services.
+//
+// It is the root of the asset area. Sub-package stocktake models physical inventories, supply models consumables and receipts, and
+// depreciation computes book values. Operations are in service, routes in httpapi, and module registers the area.
 package asset
 
 import (
@@ -8,16 +11,16 @@ import (
 	"holdfast/backend/engine/workflow"
 )
 
-// Asset is the name of the kind.
+// Asset is the record kind.
 const Asset = "asset"
 
-// Names of the fields that rules, lists and imports refer to, beside those of its traits.
+// Field names, in addition to those of the traits.
 const (
 	FieldName          = "name"
-	FieldClass         = "class" // what it is: a key of the classes in the configuration, which says what else is known of it
+	FieldClass         = "class" // the key of a configured class, which determines the asset's custom fields
 	FieldStatus        = trait.FieldStatus
-	FieldReason        = "status_reason" // why it is being repaired, or is of no use any more
-	FieldTag           = "asset_tag"     // what the organisation's label on it says
+	FieldReason        = "status_reason" // why the asset is in repair, retired or disposed of
+	FieldTag           = "asset_tag"     // the text on the organisation's inventory label
 	FieldSerial        = "serial"
 	FieldModel         = "model"
 	FieldManufacturer  = "manufacturer"
@@ -28,17 +31,17 @@ const (
 	FieldPurchasedAt   = "purchased_at"
 	FieldPrice         = "price"
 	FieldWarrantyUntil = "warranty_until" // the last day of the warranty
-	FieldExpectedOn    = "expected_on"    // by when the supplier is to bring it
-	FieldLifeMonths    = "life_months"    // over how many months it is written off, where that is not what its class says
-	FieldRestValue     = "rest_value"     // what it is worth once it is written off
-	FieldLeftOn        = "left_on"        // when it was sold or thrown away
+	FieldExpectedOn    = "expected_on"    // the expected delivery date
+	FieldLifeMonths    = "life_months"    // the useful life in months, if it differs from that of the class
+	FieldRestValue     = "rest_value"     // the value that remains after full depreciation
+	FieldLeftOn        = "left_on"        // when the asset was sold or scrapped
 	FieldSoldFor       = "sold_for"
 	FieldParent        = "parent"
-	FieldSoftware      = "software"    // what is installed on it: a set of Program.Text
-	FieldLentUntil     = "lent_until"  // when a loan is over; empty: it was handed out for good
-	FieldLentBy        = "lent_by"     // who is reminded of that
+	FieldSoftware      = "software"    // the installed software: a set of Program.Text
+	FieldLentUntil     = "lent_until"  // when a loan ends; empty if the asset was issued permanently
+	FieldLentBy        = "lent_by"     // the lender, who is reminded when the loan ends
 	FieldSeenIn        = "seen_in"     // the stock-takes that found it
-	FieldReportedAt    = "reported_at" // when it sent an inventory although it was retired
+	FieldReportedAt    = "reported_at" // when the asset sent an inventory although it was retired
 	FieldPatchedOn     = "patched_on"
 )
 
@@ -52,7 +55,7 @@ const (
 	Disposed = "disposed"
 )
 
-// Kinds gives the definitions of this area.
+// Kinds returns the record kinds of this package.
 func Kinds() []record.Kind {
 	register := record.RuleRegister
 	kind := trait.Compose(record.Kind{
@@ -91,7 +94,7 @@ func Kinds() []record.Kind {
 	return []record.Kind{trait.Extend(kind, trait.Owned, trait.Tagged, trait.Discussed, trait.Brought, trait.Linked, trait.Related)}
 }
 
-// Lifecycles gives the states of an asset and the steps between them.
+// Workflows returns the workflow of an asset.
 func Lifecycles() []workflow.Definition {
 	why := []string{FieldReason}
 	return []workflow.Definition{{
@@ -123,7 +126,8 @@ func Lifecycles() []workflow.Definition {
 	}}
 }
 
-// Emptied names the fields that a step ends: nobody has what is back in stock. What was ordered for somebody stays theirs when it arrives.
+// FieldsToClear returns the fields that a transition clears. An asset that returns to stock loses its user and loan; one that was
+// ordered for somebody keeps its user on delivery.
 func Emptied(from, to string) []string {
 	if to != InStock || from == InStock || from == Ordered {
 		return nil

@@ -7,33 +7,33 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Program is software that is installed on a device. An inventory brings them, or somebody types them.
+// Program is software installed on a device, as reported by an inventory or entered manually.
 type Program struct {
 	Name      string
-	Version   string // as the program writes it, such as 16.0.2; "": nobody knows
+	Version   string // as the program reports it, such as 16.0.2; empty if unknown
 	Edition   string
 	Publisher string
 }
 
-// partsOfProgram stands between the parts of a program in FieldSoftware. Tables keep it, and no name needs it.
-const partsOfProgram = "|"
+// programSeparator separates the parts of a program in FieldSoftware. It survives spreadsheets, and no name needs it.
+const programSeparator = "|"
 
-// Text gives the program as a member of the set FieldSoftware: its parts in the order of Program, without those at the end that say nothing.
+// Text encodes the program as a member of FieldSoftware: its fields in declaration order, without trailing empty ones.
 func (p Program) Text() string {
 	parts := []string{p.Name, p.Version, p.Edition, p.Publisher}
 	for i := range parts {
-		parts[i] = strings.Join(strings.Fields(strings.ReplaceAll(parts[i], partsOfProgram, " ")), " ")
+		parts[i] = strings.Join(strings.Fields(strings.ReplaceAll(parts[i], programSeparator, " ")), " ")
 	}
-	return strings.TrimRight(strings.Join(parts, partsOfProgram), partsOfProgram)
+	return strings.TrimRight(strings.Join(parts, programSeparator), programSeparator)
 }
 
-// ProgramIn reads what Text wrote. Parts that a newer version adds are passed over.
+// ParseProgram decodes the result of Text. It ignores parts that a newer version may add.
 func ProgramIn(text string) Program {
-	parts := append(strings.Split(text, partsOfProgram), "", "", "")
+	parts := append(strings.Split(text, programSeparator), "", "", "")
 	return Program{Name: parts[0], Version: parts[1], Edition: parts[2], Publisher: parts[3]}
 }
 
-// Installed gives the software on a device, by name and version.
+// InstalledPrograms returns the software on a device, sorted by name and version.
 func Installed(device *record.State) []Program {
 	elements := device.Fields[FieldSoftware].Elements
 	programs := make([]Program, len(elements))

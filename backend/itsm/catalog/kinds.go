@@ -1,4 +1,8 @@
-// Package catalog defines services: what is on offer, who owns it, and what it must have before it goes live.
+// Package catalog defines the service catalogue: which services are offered, who owns them, and what a service needs before it goes
+// live.
+//
+// It is the root of the catalog area. Sub-package customer models customers and service reviews. Operations are in service, routes in
+// httpapi, and module registers the area.
 package catalog
 
 import (
@@ -8,10 +12,10 @@ import (
 	"holdfast/backend/engine/workflow"
 )
 
-// Service is the name of the kind.
+// Service is the record kind.
 const Service = "service"
 
-// Names of the fields that rules and lists refer to.
+// Field names.
 const (
 	FieldTitle           = "title"
 	FieldDescription     = "description"
@@ -27,7 +31,7 @@ const (
 	FieldStage           = "stage"
 )
 
-// Stages of a service's life.
+// Stages of a service in the portfolio.
 const (
 	StageDemand   = "demand"
 	StagePipeline = "pipeline"
@@ -35,7 +39,7 @@ const (
 	StageRetired  = "retired"
 )
 
-// Kinds gives the definitions of this area.
+// Kinds returns the record kinds of this package.
 func Kinds() []record.Kind {
 	degrees := []record.Choice{{Key: "high", Label: "High"}, {Key: "medium", Label: "Medium"}, {Key: "low", Label: "Low"}}
 	return []record.Kind{{
@@ -78,8 +82,8 @@ func Kinds() []record.Kind {
 	}}
 }
 
-// Missing names, in display order, the fields that a service still needs before it may go live: owner, service level, support team and
-// continuity class. filled reports whether a field has a value.
+// MissingForGoLive returns, in display order, the fields that a service still needs before it may go live: owner, service level,
+// support team and continuity class. filled reports whether a field has a value.
 func Missing(filled func(field string) bool) []string {
 	var missing []string
 	for _, field := range []string{FieldOwner, FieldSLA, FieldTeam, FieldContinuityClass} {
@@ -90,7 +94,7 @@ func Missing(filled func(field string) bool) []string {
 	return missing
 }
 
-// Lifecycles gives a service's stages and the steps between them. Going live needs what Missing checks.
+// Workflows returns the workflow of a service. Going live requires the fields that MissingForGoLive checks.
 func Lifecycles() []workflow.Definition {
 	gate := []string{FieldOwner, FieldSLA, FieldTeam, FieldContinuityClass}
 	return []workflow.Definition{{
@@ -113,7 +117,7 @@ func Lifecycles() []workflow.Definition {
 	}}
 }
 
-// IsOrderable reports whether a service is live: nothing is asked of one that is planned or retired.
+// IsOrderable reports whether a record is a live, unarchived service. Planned and retired services cannot be requested.
 func IsOrderable(service *record.State) bool {
 	return service.Kind == Service && !service.Archived && service.Shown(FieldStage).AsText() == StageLive
 }

@@ -7,7 +7,7 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// PlannedAs returns the schedule of a change. value gives its fields, which may differ from the saved ones.
+// ScheduleOf returns the schedule of a change. value returns its fields, which may differ from the saved ones.
 func PlannedAs(state *record.State, value func(field string) record.Value) *Planned {
 	instant := func(field string) time.Time {
 		if at := value(field).AsInstant(); at != 0 {
@@ -21,15 +21,15 @@ func PlannedAs(state *record.State, value func(field string) record.Value) *Plan
 	}
 }
 
-// Blocked returns the label of a blackout that forbids a change, and how long the change overlaps all such blackouts. The overlap is zero
-// if none does. Blackouts do not block emergency changes.
-func Blocked(of *Planned, windows []Window) (label string, overlap time.Duration) {
-	if of.Emergency || !of.dated() {
+// BlockingBlackout returns the label of a blackout that forbids a change, and how long the change overlaps all such blackouts. The
+// overlap is zero if none does. Blackouts do not block emergency changes.
+func Blocked(planned *Planned, windows []Window) (label string, overlap time.Duration) {
+	if planned.Emergency || !planned.hasDates() {
 		return "", 0
 	}
 	for i := range windows {
-		for _, clash := range windows[i].blackedOut(of) {
-			label, overlap = clash.Label, overlap+clash.Time
+		for _, conflict := range windows[i].blackoutConflicts(planned) {
+			label, overlap = conflict.Label, overlap+conflict.Time
 		}
 	}
 	return label, overlap

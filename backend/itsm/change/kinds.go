@@ -1,5 +1,7 @@
-// Package change defines changes to what the organisation runs on: how they are planned, judged and reviewed, how risky they are, and whether they get in each
-// other's way.
+// Package change defines ITIL changes: their workflow, risk assessment, approval policy and schedule conflicts.
+//
+// It is the root of the change area. Sub-package meeting models CAB meetings, and release models releases. Operations are in service,
+// routes in httpapi, and module registers the area.
 package change
 
 import (
@@ -9,13 +11,13 @@ import (
 	"holdfast/backend/engine/workflow"
 )
 
-// Change is the name of the kind.
+// Change is the record kind.
 const Change = "change"
 
-// Names of the fields that rules, lists and scripts refer to, beside those of its traits.
+// Field names, in addition to those of the traits.
 const (
 	FieldType         = "type"
-	FieldProcedure    = "procedure" // the template by which a standard change is done, approved beforehand
+	FieldProcedure    = "procedure" // the pre-approved template of a standard change
 	FieldReason       = "reason"
 	FieldServices     = trait.FieldServices
 	FieldAssets       = trait.FieldAssets
@@ -23,25 +25,25 @@ const (
 	FieldPlan         = "plan"
 	FieldTestPlan     = "test_plan"
 	FieldBackoutPlan  = "backout_plan"
-	FieldOutage       = "outage" // whether people notice while it is done
+	FieldOutage       = "outage" // whether the change causes an outage for users
 	FieldRisk         = "risk"
-	FieldRiskAnswers  = "risk_answers"  // to the questions from which the risk follows, by question
-	FieldClashReason  = "clash_reason"  // why it is planned although it gets in the way of something
-	FieldTimingReason = "timing_reason" // why it was begun at another time than was approved
+	FieldRiskAnswers  = "risk_answers"  // the answers to the risk questionnaire, by question key
+	FieldClashReason  = "clash_reason"  // why the change is scheduled despite a conflict
+	FieldTimingReason = "timing_reason" // why the change started outside its approved time
 	FieldOnHold       = "on_hold"
-	FieldRecorded     = "recorded" // empty is Beforehand
+	FieldRecorded     = "recorded" // empty means Beforehand
 	FieldResult       = "result"
 	FieldCloseCode    = "close_code"
 )
 
-// The types of a change, each with a path of its own through the life cycle.
+// Change types. Each has its own path through the workflow.
 const (
 	Standard  = "standard"
 	Normal    = "normal"
 	Emergency = "emergency"
 )
 
-// When an emergency change is written down: before it is done, as is usual, or once it is.
+// Values of FieldRecorded: an emergency change is normally recorded before it is implemented, but may be recorded retrospectively.
 const (
 	Beforehand = "beforehand"
 	Afterwards = "afterwards"
@@ -59,7 +61,7 @@ const (
 	Cancelled = "cancelled"
 )
 
-// How a change ends.
+// Closure codes.
 const (
 	Successful   = "successful"
 	WithIssues   = "with_issues"
@@ -67,7 +69,7 @@ const (
 	BackedOut    = "backed_out"
 )
 
-// Kinds gives the definitions of this area.
+// Kinds returns the record kinds of this package.
 func Kinds() []record.Kind {
 	register, set := record.RuleRegister, record.RuleSet
 	plan := func(name, label string) record.Definition {
@@ -115,12 +117,12 @@ func Kinds() []record.Kind {
 		trait.FieldTitle, trait.FieldDescription, FieldReason, FieldRisk, FieldPlan, FieldTestPlan, FieldBackoutPlan)}
 }
 
-// Incidents counts those that a change has caused.
+// IncidentCount defines the count of incidents that a change has caused.
 func Incidents() record.Counted {
 	return link.Counted("incidents", "Incidents", link.Causes, "incident")
 }
 
-// CloseCode gives the field that says how something went that was done by a plan.
+// ClosureCodeField defines the closure code field, which changes and releases share.
 func CloseCode() record.Definition {
 	return record.Definition{Name: FieldCloseCode, Label: "How it went", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
 		{Key: Successful, Label: "Successful"},
@@ -130,19 +132,19 @@ func CloseCode() record.Definition {
 	}}
 }
 
-// Managers is the role that looks after changes.
+// ManagerRole is the role responsible for change management.
 const Managers = "service-manager"
 
-// Judges gives the roles that may decide on changes where nobody is asked by name.
+// ApproverRoles returns the roles that may approve a change for which no approver is named.
 func Judges() []string { return []string{"service-owner", Managers, "administrator"} }
 
-// Unapproved reports whether a change in a state has its approval still before it.
+// IsBeforeApproval reports whether a change in the given state has yet to be approved.
 func Unapproved(state string) bool { return state == New || state == Assess || state == Authorize }
 
-// Planning reports whether a change that comes to a state is planned for its time from then on, so that it has to fit in.
+// NeedsConflictCheck reports whether entering the state fixes a change's time slot, so that it must fit into the schedule.
 func Planning(state string) bool { return state == Authorize || state == Scheduled }
 
-// Risks gives the bands of risk to choose from, the lowest first.
+// RiskChoices returns the risk levels as field choices, lowest first.
 func Risks() []record.Choice {
 	choices := make([]record.Choice, 0, len(bands))
 	for _, band := range bands {
@@ -151,9 +153,9 @@ func Risks() []record.Choice {
 	return choices
 }
 
-// Lifecycles gives the states of a change and the steps between them: each type has its own way.
+// Workflows returns the workflow of a change. The available transitions depend on its type.
 func Lifecycles() []workflow.Definition {
-	judges := Judges()
+	approvers := Judges()
 	only := func(kind string) map[string][]string { return map[string][]string{FieldType: {kind}} }
 	dates := []string{trait.FieldStart, trait.FieldEnd}
 	return []workflow.Definition{{
@@ -179,9 +181,9 @@ func Lifecycles() []workflow.Definition {
 			},
 			{From: Assess, To: New, Label: "Back to whoever asked"},
 			{From: Assess, To: Cancelled, Label: "Cancel"},
-			{From: Authorize, To: Scheduled, Label: "Approve", Roles: judges, When: map[string][]string{FieldRecorded: {"", Beforehand}}},
-			{From: Authorize, To: Review, Label: "Approve", Roles: judges, When: map[string][]string{FieldRecorded: {Afterwards}}},
-			{From: Authorize, To: New, Label: "Reject", Roles: judges},
+			{From: Authorize, To: Scheduled, Label: "Approve", Roles: approvers, When: map[string][]string{FieldRecorded: {"", Beforehand}}},
+			{From: Authorize, To: Review, Label: "Approve", Roles: approvers, When: map[string][]string{FieldRecorded: {Afterwards}}},
+			{From: Authorize, To: New, Label: "Reject", Roles: approvers},
 			{From: Authorize, To: Cancelled, Label: "Cancel"},
 			{From: Scheduled, To: Implement, Label: "Begin"},
 			{From: Scheduled, To: New, Label: "Plan anew"},

@@ -9,55 +9,58 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// When those who are affected are told.
+// Phases of a change in which affected users are notified.
 const (
 	Before = "before"
 	During = "during"
 	After  = "after"
 )
 
-// itemNotice says, in an entry that told them, how it stood with the change then.
+// itemNotice is the key under which a reply stores the noticeFingerprint at the time it was sent.
 const itemNotice = "notice"
 
-func news(state *record.State) record.Value {
+// noticeFingerprint summarises what a notice announces: the phase, start and end of the change.
+func noticeFingerprint(state *record.State) record.Value {
 	when := NoticeDue(state.Shown(trait.FieldStatus).AsText())
 	return record.Text(fmt.Sprintf("%s %d %d", when, state.Shown(trait.FieldStart).AsInstant(), state.Shown(trait.FieldEnd).AsInstant()))
 }
 
-// Telling gives the entry that tells people of a change as it stands.
+// NoticeReply returns the reply that notifies affected users of the change's current status.
 func Telling(state *record.State, text string) record.Value {
-	return record.Named(map[string]record.Value{trait.ItemText: record.Text(text), itemNotice: news(state)})
+	return record.Named(map[string]record.Value{trait.ItemText: record.Text(text), itemNotice: noticeFingerprint(state)})
 }
 
-// Told reports whether the last that people were told of a change still holds: it has neither gone on nor been moved.
+// IsNoticeCurrent reports whether a notice was sent and the change's phase and dates are the same as in the latest one.
 func Told(state *record.State) bool {
 	for _, reply := range slices.Backward(state.Fields[trait.FieldReplies].Items) {
 		if then := reply.Value.AsNamed()[itemNotice]; len(then) > 0 {
-			return then.Equal(news(state))
+			return then.Equal(noticeFingerprint(state))
 		}
 	}
 	return false
 }
 
-// NoticeDue gives what there is to tell of a change in a state; "": nothing yet.
+// NoticePhase returns the notification phase for a state, or "" if there is nothing to announce yet.
 func NoticeDue(state string) string {
 	return map[string]string{Scheduled: Before, Implement: During, Review: After, Closed: After, Cancelled: After}[state]
 }
 
-// Notice is what people are told of a change, with names and times as they read them.
+// Notice is the content of a message to affected users, with names and times already formatted.
 type Notice struct {
 	State, CloseCode string
 	Title, Reason    string
 	Start, End       string
-	Touched          []string // services, or else assets
+	Touched          []string // the affected services, or the assets if there are none
 	Outage           bool
 	Contact          string
 }
 
-// Text drafts the notice. say gives a sentence in the reader's language.
-func (n *Notice) Text(say func(string) string) string {
+// Text drafts the notice. translate returns a sentence in the reader's language.
+func (n *Notice) Text(translate func(string) string) string {
 	var lines []string
-	add := func(sentence string, values ...any) { lines = append(lines, fmt.Sprintf(say(sentence), values...)) }
+	add := func(sentence string, values ...any) {
+		lines = append(lines, fmt.Sprintf(translate(sentence), values...))
+	}
 	over := NoticeDue(n.State) == After
 	switch {
 	case n.State == Cancelled:
@@ -73,14 +76,14 @@ func (n *Notice) Text(say func(string) string) string {
 	default:
 		add("Work on “%s” has ended, but not everything went as planned.", n.Title)
 	}
-	switch touched := strings.Join(n.Touched, ", "); {
-	case touched == "":
+	switch affected := strings.Join(n.Touched, ", "); {
+	case affected == "":
 	case over:
-		add("This concerns: %s.", touched)
+		add("This concerns: %s.", affected)
 	case n.Outage:
-		add("Not available meanwhile: %s.", touched)
+		add("Not available meanwhile: %s.", affected)
 	default:
-		add("You can go on working with: %s.", touched)
+		add("You can go on working with: %s.", affected)
 	}
 	if n.State == Scheduled && n.Reason != "" {
 		add("Why: %s", n.Reason)

@@ -10,10 +10,10 @@ import (
 	"holdfast/backend/itsm/catalog"
 )
 
-// Risk is how much a change may do harm.
+// Risk is the risk level of a change.
 type Risk string
 
-// The bands of risk.
+// Risk levels.
 const (
 	Low      Risk = "low"
 	Moderate Risk = "moderate"
@@ -21,15 +21,15 @@ const (
 	VeryHigh Risk = "very_high"
 )
 
-// bands says from which score on a risk is which, the lowest first.
+// bands holds the minimum score of each risk level, lowest first.
 var bands = []struct {
 	risk  Risk
 	label string
 	from  int
 }{{Low, "Low", 0}, {Moderate, "Moderate", 25}, {High, "High", 50}, {VeryHigh, "Very high", 75}}
 
-// place gives how serious a risk is; -1 where it is none.
-func (r Risk) place() int {
+// rank returns the index of a risk level in bands, or -1 if it is not a level.
+func (r Risk) rank() int {
 	for i, band := range bands {
 		if band.risk == r {
 			return i
@@ -38,40 +38,40 @@ func (r Risk) place() int {
 	return -1
 }
 
-// Below reports whether a risk is known, and less grave than another.
-func (r Risk) Below(other Risk) bool { return r != "" && r.place() < other.place() }
+// Below reports whether the risk is set and lower than other.
+func (r Risk) Below(other Risk) bool { return r != "" && r.rank() < other.rank() }
 
-// answerMost is the gravest answer to a question; 0 is the most harmless.
-const answerMost = 3
+// maxAnswer is the riskiest answer to a question; 0 is the safest.
+const maxAnswer = 3
 
-// AnswersEach is how many answers a question has.
-const AnswersEach = answerMost + 1
+// AnswersPerQuestion is the number of answers that every question offers.
+const AnswersEach = maxAnswer + 1
 
-// Question is asked about a change to find out its risk.
+// Question is one weighted question of the risk questionnaire.
 type Question struct {
 	Key     string   `yaml:"key"`
 	Label   string   `yaml:"label"`
 	Weight  int      `yaml:"weight"`
-	Answers []string `yaml:"answers"` // in words, from the most harmless to the gravest
+	Answers []string `yaml:"answers"` // labels, from safest to riskiest
 }
 
-// Condition raises the risk of changes that it fits.
+// Condition sets a minimum risk for the changes that match it.
 type Condition struct {
 	Label string              `yaml:"label"`
-	If    map[string][]string `yaml:"if"` // what the change says, by field; "service_class" is the continuity class of any service that it affects
-	// Notice fits changes that begin sooner than this many hours after somebody wrote them down; 0: whenever they begin.
+	If    map[string][]string `yaml:"if"` // accepted values by field; "service_class" is the continuity class of any affected service
+	// Notice matches changes whose lead time is shorter than this many hours. 0 matches any lead time.
 	Notice int  `yaml:"notice_hours"`
 	Risk   Risk `yaml:"risk"`
 }
 
-// Facts are what a condition is held against.
+// Facts are the properties of a change that conditions test.
 type Facts struct {
-	Values map[string][]string // what the change says, by field
-	Notice int                 // hours from when it was written down to its start; negative: nobody knows
+	Values    map[string][]string // the change's values by field
+	LeadHours int                 // the lead time in hours from creation to start; negative if unknown
 }
 
-func (c *Condition) fits(facts Facts) bool {
-	if c.Notice > 0 && (facts.Notice < 0 || facts.Notice >= c.Notice) {
+func (c *Condition) matches(facts Facts) bool {
+	if c.Notice > 0 && (facts.LeadHours < 0 || facts.LeadHours >= c.Notice) {
 		return false
 	}
 	for field, wanted := range c.If {
@@ -82,34 +82,35 @@ func (c *Condition) fits(facts Facts) bool {
 	return true
 }
 
-// Scale says how the risk of a change is found out.
-type Scale struct {
+// RiskModel defines how the risk of a change is assessed.
+type RiskModel struct {
 	Questions  []Question
-	Conditions []Condition // the first that fits counts
+	Conditions []Condition // only the first match applies
 }
 
-// Assessment is a risk with what it follows from.
+// Assessment is a risk level together with how it was reached.
 type Assessment struct {
-	Risk      Risk // empty: nothing is known yet
-	Score     int  // 0 to 100, from the answers; -1 while one is missing
-	Sum, Most int  // what the answers come to, and could
-	Condition string
-	Open      []string // the keys of the questions without an answer
+	Risk       Risk // empty if it cannot be determined yet
+	Score      int  // 0 to 100, from the answers; -1 while an answer is missing
+	Sum, Most  int  // the weighted sum of the answers, and its maximum
+	Condition  string
+	Unanswered []string // the keys of the unanswered questions
 }
 
-// Assess gives the risk of a change from the answers, by question, and from what it says. Of answers and conditions, the graver counts.
-func (s *Scale) Assess(answers map[string]int, facts Facts) Assessment {
+// Assess computes the risk of a change from the answers (by question key) and from the first matching condition. The higher of the two
+// applies.
+func (s *RiskModel) Assess(answers map[string]int, facts Facts) Assessment {
 	a := Assessment{Score: -1}
 	for _, question := range s.Questions {
-		a.Most += question.Weight * answerMost
+		a.Most += question.Weight * maxAnswer
 		answer, given := answers[question.Key]
-		if !given || answer < 0 || answer > answerMost {
-			a.Open = append(a.Open, question.Key)
+		if !given || answer < 0 || answer > maxAnswer {
+			a.Unanswered = append(a.Unanswered, question.Key)
 			continue
 		}
 		a.Sum += question.Weight * answer
 	}
-	if len(a.Open) == 0 && a.Most > 0 {
+	if len(a.Unanswered) == 0 && a.Most > 0 {
 		a.Score = (200*a.Sum + a.Most) / (2 * a.Most) // rounded half up
 		for _, band := range bands {
 			if a.Score >= band.from {
@@ -119,10 +120,10 @@ func (s *Scale) Assess(answers map[string]int, facts Facts) Assessment {
 	}
 	for i := range s.Conditions {
 		c := &s.Conditions[i]
-		if !c.fits(facts) {
+		if !c.matches(facts) {
 			continue
 		}
-		if c.Risk.place() > a.Risk.place() {
+		if c.Risk.rank() > a.Risk.rank() {
 			a.Risk, a.Condition = c.Risk, c.Label
 		}
 		break
@@ -130,7 +131,7 @@ func (s *Scale) Assess(answers map[string]int, facts Facts) Assessment {
 	return a
 }
 
-// Answers reads what a record holds of the answers.
+// ParseAnswers decodes the value of FieldRiskAnswers.
 func Answers(value record.Value) map[string]int {
 	answers := map[string]int{}
 	for key, answer := range value.AsNamed() {
@@ -141,9 +142,9 @@ func Answers(value record.Value) map[string]int {
 	return answers
 }
 
-// Usual is the scale of a site that has written down none.
-func Usual() Scale {
-	return Scale{
+// DefaultRiskModel returns the risk model that applies if none is configured.
+func Usual() RiskModel {
+	return RiskModel{
 		Questions: []Question{
 			{"criticality", "How much hangs on the services?", 4, []string{"Hardly anything", "Some people notice", "A department stands still", "The organisation stands still"}},
 			{"reach", "How many assets does it touch?", 3, []string{"One", "A few of a kind", "Many", "Nearly all"}},
@@ -160,15 +161,15 @@ func Usual() Scale {
 	}
 }
 
-// factServiceClass is the continuity class of any affected service, as conditions name it.
+// factServiceClass is the name by which conditions refer to the continuity class of any affected service.
 const factServiceClass = "service_class"
 
-// FactsOf gives what conditions are held against, from what a change says: value of a field, elements of a set, and of of another record's field. written is when
-// it was written down; zero: now.
+// FactsOf collects the facts of a change. value returns a field of the change, elements the members of one of its sets, and fieldOf a
+// field of another record. created is when the change was created; if it is zero, the lead time is unknown.
 func FactsOf(
-	value func(field string) record.Value, elements func(field string) []record.Value, of func(id record.ID, field string) record.Value, written time.Time,
+	value func(field string) record.Value, elements func(field string) []record.Value, fieldOf func(id record.ID, field string) record.Value, created time.Time,
 ) Facts {
-	facts := Facts{Values: map[string][]string{}, Notice: -1}
+	facts := Facts{Values: map[string][]string{}, LeadHours: -1}
 	for _, field := range []string{FieldType, FieldProcedure} {
 		facts.Values[field] = []string{value(field).AsText()}
 	}
@@ -176,12 +177,12 @@ func FactsOf(
 		facts.Values[FieldOutage] = []string{map[bool]string{true: "yes", false: "no"}[outage.AsFlag()]}
 	}
 	for _, service := range elements(FieldServices) {
-		if class := of(service.AsRef(), catalog.FieldContinuityClass).AsText(); class != "" {
+		if class := fieldOf(service.AsRef(), catalog.FieldContinuityClass).AsText(); class != "" {
 			facts.Values[factServiceClass] = append(facts.Values[factServiceClass], class)
 		}
 	}
-	if start := value(trait.FieldStart); len(start) > 0 && !written.IsZero() {
-		facts.Notice = max(int(start.AsInstant().Time().Sub(written)/time.Hour), 0)
+	if start := value(trait.FieldStart); len(start) > 0 && !created.IsZero() {
+		facts.LeadHours = max(int(start.AsInstant().Time().Sub(created)/time.Hour), 0)
 	}
 	return facts
 }

@@ -6,7 +6,8 @@ import (
 	"holdfast/backend/itsm/change"
 )
 
-// answered gives the usual questions' answers in their order: criticality, reach, reversibility, testing, history, timing, novelty.
+// answered returns answers to the default questions, in this order: criticality, reach, reversibility, testing, history, timing,
+// novelty.
 func answered(places ...int) map[string]int {
 	answers := map[string]int{}
 	for i, question := range change.Usual().Questions {
@@ -16,7 +17,7 @@ func answered(places ...int) map[string]int {
 }
 
 func TestTheRiskFollowsFromTheAnswers(t *testing.T) {
-	scale := change.Scale{Questions: change.Usual().Questions}
+	scale := change.RiskModel{Questions: change.Usual().Questions}
 	for _, c := range []struct {
 		name    string
 		answers map[string]int
@@ -35,21 +36,21 @@ func TestTheRiskFollowsFromTheAnswers(t *testing.T) {
 	}
 	half := answered(3, 3, 3, 3, 3, 3, 3)
 	delete(half, "timing")
-	if got := scale.Assess(half, change.Facts{}); got.Risk != "" || len(got.Open) != 1 || got.Open[0] != "timing" {
-		t.Errorf("with one question open the risk is %q, open are %v", got.Risk, got.Open)
+	if got := scale.Assess(half, change.Facts{}); got.Risk != "" || len(got.Unanswered) != 1 || got.Unanswered[0] != "timing" {
+		t.Errorf("with one question open the risk is %q, open are %v", got.Risk, got.Unanswered)
 	}
 }
 
 func TestTheGraverOfAnswersAndConditionsCounts(t *testing.T) {
 	scale := change.Usual()
-	critical := change.Facts{Notice: 200, Values: map[string][]string{"service_class": {"deferrable", "critical"}, "outage": {"yes"}, "type": {"normal"}}}
+	critical := change.Facts{LeadHours: 200, Values: map[string][]string{"service_class": {"deferrable", "critical"}, "outage": {"yes"}, "type": {"normal"}}}
 	if got := scale.Assess(answered(0, 0, 0, 0, 0, 0, 0), critical); got.Risk != change.High || got.Condition == "" {
 		t.Errorf("an outage of a critical service is %s because of %q", got.Risk, got.Condition)
 	}
 	if got := scale.Assess(answered(3, 3, 3, 3, 3, 3, 3), critical); got.Risk != change.VeryHigh || got.Condition != "" {
 		t.Errorf("the worst answers give %s because of %q", got.Risk, got.Condition)
 	}
-	soon := change.Facts{Notice: 3, Values: map[string][]string{"type": {"normal"}}}
+	soon := change.Facts{LeadHours: 3, Values: map[string][]string{"type": {"normal"}}}
 	if got := scale.Assess(nil, soon); got.Risk != change.Moderate {
 		t.Errorf("what begins in three hours is %q", got.Risk)
 	}

@@ -8,29 +8,29 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// Rules are what an organisation says of its changes.
+// Rules are an organisation's change management settings.
 type Rules struct {
-	Scale   Scale
+	Scale   RiskModel
 	Periods []Period
-	Office  *sla.Calendar // its working days and holidays count; nil: all days are alike
+	Office  *sla.Calendar // defines working days and holidays; if nil, every day is a working day
 }
 
-// Period is a time for changes, with the assets that it is for as people name them.
+// Period is a configured maintenance window or blackout, with its scope as written in the configuration.
 type Period struct {
 	File     string // the configuration file that defines it
 	Key      string // the name of its file
 	Label    string
 	Blackout bool
 	Times    Times
-	Classes  []string // of assets
+	Classes  []string // asset classes
 	Assets   []string // by tag, number or name
-	Services []string // by name: what they run on
+	Services []string // by name; stands for the assets that they run on
 }
 
-// ForAll reports whether a period is for every change.
+// AppliesToAll reports whether a period has no scope and so applies to every change.
 func (p *Period) ForAll() bool { return len(p.Classes)+len(p.Assets)+len(p.Services) == 0 }
 
-// Follows gives the risk of a change; nothing while nobody can tell.
+// DeriveRisk returns the value of the risk field, or nil while the risk cannot be determined.
 func (r *Rules) Follows(value func(field string) record.Value, facts Facts) map[string]record.Value {
 	found := r.Scale.Assess(Answers(value(FieldRiskAnswers)), facts)
 	if found.Risk == "" {
@@ -39,33 +39,34 @@ func (r *Rules) Follows(value func(field string) record.Value, facts Facts) map[
 	return map[string]record.Value{FieldRisk: record.Text(string(found.Risk))}
 }
 
-// UsualApproval says who decides on changes where the configuration does not: the graver the risk, the more do.
+// DefaultApproval returns the approval policy that applies if none is configured. Emergency: any change manager. Low risk: one peer.
+// Moderate: one change manager. High: two. Very high: all, plus the service owners.
 func UsualApproval() *approval.Policy {
 	const board = "Change advisory board"
 	planned := []string{Normal, Standard}
-	of := func(risk Risk, asked approval.Asked) approval.Asked {
-		asked.When = map[string][]string{FieldType: planned, FieldRisk: {string(risk)}}
-		if risk == Moderate { // as is one that nobody has found out: without a group that is asked, a change would be approved by itself
-			asked.When[FieldRisk] = append(asked.When[FieldRisk], "")
+	forRisk := func(risk Risk, group approval.Asked) approval.Asked {
+		group.When = map[string][]string{FieldType: planned, FieldRisk: {string(risk)}}
+		if risk == Moderate { // also covers an unassessed risk: a change with no approver group would be approved automatically
+			group.When[FieldRisk] = append(group.When[FieldRisk], "")
 		}
-		return asked
+		return group
 	}
 	return &approval.Policy{Groups: []approval.Asked{
 		{Label: "Whoever can be reached", Role: Managers, Quorum: approval.Any, When: map[string][]string{FieldType: {Emergency}}},
-		of(Low, approval.Asked{Label: "A colleague", Colleagues: true, Quorum: approval.Any}),
-		of(Moderate, approval.Asked{Label: "Change management", Role: Managers, Quorum: approval.Any}),
-		of(High, approval.Asked{Label: board, Role: Managers, Quorum: "2"}),
-		of(VeryHigh, approval.Asked{Label: board, Role: Managers, Quorum: approval.All}),
-		of(VeryHigh, approval.Asked{Label: "Owners of the services", Owner: true, Quorum: approval.All}),
+		forRisk(Low, approval.Asked{Label: "A colleague", Colleagues: true, Quorum: approval.Any}),
+		forRisk(Moderate, approval.Asked{Label: "Change management", Role: Managers, Quorum: approval.Any}),
+		forRisk(High, approval.Asked{Label: board, Role: Managers, Quorum: "2"}),
+		forRisk(VeryHigh, approval.Asked{Label: board, Role: Managers, Quorum: approval.All}),
+		forRisk(VeryHigh, approval.Asked{Label: "Owners of the services", Owner: true, Quorum: approval.All}),
 	}}
 }
 
-// IsEmergency reports whether a change cannot wait.
+// IsEmergency reports whether a change is an emergency change.
 func IsEmergency(value func(field string) record.Value) bool {
 	return value(FieldType).AsText() == Emergency
 }
 
-// Lacking has a change that is done already say how it went before it is approved.
+// MissingFields requires a closure code before a retrospectively recorded change is submitted for approval.
 func Lacking(to string, value func(field string) record.Value) []string {
 	if to == Authorize && value(FieldRecorded).AsText() == Afterwards && len(value(FieldCloseCode)) == 0 {
 		return []string{FieldCloseCode}
@@ -73,10 +74,11 @@ func Lacking(to string, value func(field string) record.Value) []string {
 	return nil
 }
 
-// reviewDays is within how many working days an emergency change is looked back on.
+// reviewDays is the number of working days within which an emergency change must be reviewed.
 const reviewDays = 5
 
-// ReviewDue gives by when an emergency change that ended at an instant is reviewed; zero where the office never opens.
+// ReviewDue returns the deadline for the post-implementation review of an emergency change that ended at end. It is zero if the office
+// never opens.
 func (r *Rules) ReviewDue(end time.Time) time.Time {
 	deadline, _ := sla.Due(r.Office, end, sla.Target{Amount: reviewDays, Unit: sla.WorkingDayEnds}, nil)
 	return deadline.Due

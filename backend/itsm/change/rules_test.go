@@ -8,7 +8,7 @@ import (
 	"holdfast/backend/service/approval"
 )
 
-// A change for which no group is asked is approved by itself, so somebody has to be asked about each, also while nobody knows its risk.
+// A change with no approver group is approved automatically, so every change needs one, even while its risk is unknown.
 func TestSomebodyDecidesOnEveryChange(t *testing.T) {
 	for _, kind := range []string{change.Normal, change.Standard, change.Emergency} {
 		for _, risk := range []change.Risk{"", change.Low, change.Moderate, change.High, change.VeryHigh} {

@@ -7,16 +7,16 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// Times are stretches of time. A calendar's are those at which it is open.
+// Times is a set of time intervals. A calendar implements it with its opening hours.
 type Times interface {
-	// SpansBetween gives what of [from, to) is in them.
+	// SpansBetween returns the parts of [from, to) that are in the set.
 	SpansBetween(from, to time.Time) []sla.Span
 }
 
-// Spans are times that do not overlap.
+// Spans is a list of intervals that do not overlap.
 type Spans []sla.Span
 
-// Length gives how long the spans are together.
+// Length returns the total duration of the spans.
 func (s Spans) Length() time.Duration {
 	var total time.Duration
 	for _, span := range s {
@@ -25,7 +25,7 @@ func (s Spans) Length() time.Duration {
 	return total
 }
 
-// SpansBetween gives what of [from, to) is in the spans.
+// SpansBetween returns the spans clipped to [from, to).
 func (s Spans) SpansBetween(from, to time.Time) []sla.Span {
 	var within []sla.Span
 	for _, span := range s {
@@ -42,7 +42,7 @@ func (s Spans) SpansBetween(from, to time.Time) []sla.Span {
 	return within
 }
 
-// Joined gives spans in their order, without those that overlap.
+// MergeSpans sorts spans in place and returns them with overlapping and adjacent ones merged.
 func Joined(spans Spans) Spans {
 	slices.SortFunc(spans, func(a, b sla.Span) int { return a.From.Compare(b.From) })
 	var all Spans
@@ -58,14 +58,15 @@ func Joined(spans Spans) Spans {
 	return all
 }
 
-// Repeated are times that come back on some days, from one time of day to another by the clock on the wall.
+// Recurring is a set of intervals that recur on certain days, between two wall-clock times.
 type Repeated struct {
-	Starts func(from, to time.Time) []time.Time // in their zone
-	// Until is when each ends, in seconds from the midnight before its start; above a day where it goes into the next one.
+	Starts func(from, to time.Time) []time.Time // returns the start times, in their own time zone
+	// Until is the end of each interval in seconds after the midnight before its start. It exceeds a day if the interval ends on the
+	// next day.
 	Until int
 }
 
-// SpansBetween gives what of [from, to) is in them.
+// SpansBetween returns the occurrences clipped to [from, to).
 func (r Repeated) SpansBetween(from, to time.Time) []sla.Span {
 	var spans Spans
 	for _, start := range r.Starts(from.AddDate(0, 0, -2), to) {

@@ -2,12 +2,12 @@ package change
 
 import "time"
 
-// TrackRecord is how changes went.
+// TrackRecord counts finished changes and how many of them succeeded.
 type TrackRecord struct {
 	Done, Successful int
 }
 
-// Count adds a change that has ended. It was a success if it was closed as one, also with issues, and caused no incident.
+// Add counts a finished change. It succeeded if it was closed as successful, with or without issues, and caused no incident.
 func (t *TrackRecord) Count(closeCode string, incidents int) {
 	t.Done++
 	if (closeCode == Successful || closeCode == WithIssues) && incidents == 0 {
@@ -18,16 +18,16 @@ func (t *TrackRecord) Count(closeCode string, incidents int) {
 // QuestionHistory is the key of the question that past results answer.
 const QuestionHistory = "history"
 
-// Of the past, so many changes count at most, the newest first, and so many at least.
+// A track record uses at most the MaxHistory newest changes and needs at least minHistory.
 const (
-	PastMost  = 20
-	pastLeast = 3
+	PastMost   = 20
+	minHistory = 3
 )
 
-// Answer gives the most harmless answer to QuestionHistory that past results allow; false: there are too few to say.
+// SuggestedAnswer returns the safest answer to QuestionHistory that past results justify. It returns false if there are too few.
 func (t TrackRecord) Answer() (int, bool) {
 	switch {
-	case t.Done < pastLeast:
+	case t.Done < minHistory:
 		return 0, false
 	case t.Successful == t.Done:
 		return 0, true
@@ -36,8 +36,8 @@ func (t TrackRecord) Answer() (int, bool) {
 	case t.Successful*2 >= t.Done:
 		return 2, true
 	}
-	return answerMost, true
+	return maxAnswer, true
 }
 
-// Aftermath is for how long after the end of a change an incident on what it touched is proposed as caused by it.
+// IncidentAttributionWindow is how long after a change ends an incident on what it affected is suggested as caused by it.
 const Aftermath = 3 * 24 * time.Hour

@@ -1,4 +1,7 @@
-// Package contract defines what an organisation has signed for: how long it runs, by when notice has to be given, and what it costs. It is pure.
+// Package contract defines supplier contracts: their term, notice deadline, automatic renewal and annual cost. It does no I/O.
+//
+// It is the root of the contract area. Sub-package licence models software licences and their compliance, and supplier models
+// suppliers. Operations are in service, routes in httpapi, and module registers the area.
 package contract
 
 import (
@@ -12,13 +15,13 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// Contract is the name of the kind.
+// Contract is the record kind.
 const Contract = "contract"
 
-// Names of the fields that rules, lists and imports refer to, beside those of its traits.
+// Field names, in addition to those of the traits.
 const (
 	FieldSupplier      = "supplier"
-	FieldReference     = "reference" // what the supplier calls it
+	FieldReference     = "reference" // the supplier's contract number
 	FieldCategory      = "category"
 	FieldStart         = trait.FieldStart
 	FieldEnd           = trait.FieldEnd // the last day of the term
@@ -26,12 +29,12 @@ const (
 	FieldNoticeUnit    = "notice_unit"
 	FieldRenewal       = "renewal"
 	FieldRenewalMonths = "renewal_months"
-	FieldNoticeUntil   = "notice_until" // follows from the others
+	FieldNoticeUntil   = "notice_until" // derived from the end and the notice period
 	FieldNoticeGiven   = "notice_given_on"
 	FieldPrice         = "price"
 	FieldPeriod        = "price_period"
-	FieldYearly        = "yearly_cost" // follows from price and period
-	FieldReminded      = "reminded"    // the step of which the owner has taken note; see Reminder
+	FieldYearly        = "yearly_cost" // derived from the price and its period
+	FieldReminded      = "reminded"    // the reminder that the owner has acknowledged; see ReminderDays
 )
 
 // States of a contract.
@@ -45,7 +48,7 @@ const (
 	Terminated = "terminated"
 )
 
-// Kinds gives the definitions of this area.
+// Kinds returns the record kinds of this package.
 func Kinds() []record.Kind {
 	register := record.RuleRegister
 	return []record.Kind{trait.Compose(record.Kind{
@@ -88,9 +91,9 @@ func Kinds() []record.Kind {
 	}, trait.Numbered, trait.Titled, trait.Staged, trait.Owned, trait.Tagged, trait.Discussed, trait.Approved, trait.Brought, trait.Linked)}
 }
 
-// Lifecycles gives the states of a contract and the steps between them. It begins and ends by itself.
+// Workflows returns the workflow of a contract. It becomes active and expires automatically on its dates.
 func Lifecycles() []workflow.Definition {
-	decide := []string{"service-manager", "administrator"}
+	approvers := []string{"service-manager", "administrator"}
 	return []workflow.Definition{{
 		Kind: Contract,
 		States: []workflow.State{
@@ -105,8 +108,8 @@ func Lifecycles() []workflow.Definition {
 		Transitions: []workflow.Transition{
 			{From: Draft, To: Review, Label: "Have it reviewed"},
 			{From: Draft, To: Terminated, Label: "Cancel"},
-			{From: Review, To: Approved, Label: "Approve", Roles: decide},
-			{From: Review, To: Rejected, Label: "Reject", Roles: decide},
+			{From: Review, To: Approved, Label: "Approve", Roles: approvers},
+			{From: Review, To: Rejected, Label: "Reject", Roles: approvers},
 			{From: Review, To: Draft, Label: "Back to draft"},
 			{From: Rejected, To: Draft, Label: "Take up again"},
 			{From: Rejected, To: Terminated, Label: "Cancel"},
@@ -119,61 +122,62 @@ func Lifecycles() []workflow.Definition {
 	}}
 }
 
-// periodMax bounds what people type as a period, in whatever unit: nobody signs for longer, and reckoning has to end.
-const periodMax = 1200
+// maxPeriod limits an entered period, in any unit. No contract runs longer, and the limit keeps date computations finite.
+const maxPeriod = 1200
 
-// TermsOf reads the terms of a contract, with its days as a zone has them.
+// TermsOf reads the terms of a contract, interpreting its dates in zone.
 func TermsOf(value func(field string) record.Value, zone *time.Location) Terms {
-	period := func(field string) int { return int(min(max(value(field).AsInteger(), 0), periodMax)) }
+	period := func(field string) int { return int(min(max(value(field).AsInteger(), 0), maxPeriod)) }
 	return Terms{
-		End: dayIn(value(FieldEnd), zone), Notice: period(FieldNotice), Unit: Unit(value(FieldNoticeUnit).AsText()),
+		End: dateFromValue(value(FieldEnd), zone), Notice: period(FieldNotice), Unit: Unit(value(FieldNoticeUnit).AsText()),
 		Renewal: Renewal(value(FieldRenewal).AsText()), Months: period(FieldRenewalMonths),
 	}
 }
 
-func dayIn(value record.Value, zone *time.Location) sla.Date {
+func dateFromValue(value record.Value, zone *time.Location) sla.Date {
 	if len(value) == 0 {
 		return sla.Date{}
 	}
 	return sla.DateMeant(value.AsInstant().Time(), zone)
 }
 
-func midnight(day sla.Date, zone *time.Location) record.Value {
+func dateValue(day sla.Date, zone *time.Location) record.Value {
 	if day.IsZero() {
 		return nil
 	}
 	return record.Instant(clock.At(day.Stored(zone)))
 }
 
-// Implied gives the fields that follow from others: the end of a first term to a quarter or the like, the last day for notice, and what it costs in a year.
+// DerivedFields computes the notice deadline, the annual cost and, for a contract without an end that renews by calendar period, the
+// end of its first term.
 func Implied(value func(field string) record.Value, zone *time.Location) map[string]record.Value {
 	terms := TermsOf(value, zone)
-	start := dayIn(value(FieldStart), zone)
-	implied := map[string]record.Value{}
+	start := dateFromValue(value(FieldStart), zone)
+	derived := map[string]record.Value{}
 	if terms.End.IsZero() {
-		if terms.End = FirstEnd(start, terms.Renewal); !terms.End.IsZero() {
-			implied[FieldEnd] = midnight(terms.End, zone)
+		if terms.End = FirstTermEnd(start, terms.Renewal); !terms.End.IsZero() {
+			derived[FieldEnd] = dateValue(terms.End, zone)
 		}
 	}
-	implied[FieldNoticeUntil] = midnight(terms.NoticeUntil(), zone)
-	implied[FieldYearly] = nil
+	derived[FieldNoticeUntil] = dateValue(terms.NoticeUntil(), zone)
+	derived[FieldYearly] = nil
 	if price := value(FieldPrice); len(price) > 0 {
-		if yearly := Yearly(price.AsInteger(), Period(value(FieldPeriod).AsText()), start, terms.End); yearly != 0 {
-			implied[FieldYearly] = record.Integer(yearly)
+		if yearly := AnnualCost(price.AsInteger(), Period(value(FieldPeriod).AsText()), start, terms.End); yearly != 0 {
+			derived[FieldYearly] = record.Integer(yearly)
 		}
 	}
-	return implied
+	return derived
 }
 
-// Prolonged gives when a contract goes on by itself because nobody has given notice on it, and what changes then; zero: it does not. renewed says that another
-// one takes its place.
+// AutoRenewal returns when a contract renews automatically because no notice was given, and the field values to set then. The time is
+// zero if it does not renew. replaced is true if a successor contract exists.
 func Prolonged(
-	value func(field string) record.Value, zone *time.Location, renewed bool, now time.Time,
-) (at time.Time, changes map[string]record.Value) {
+	value func(field string) record.Value, zone *time.Location, replaced bool, now time.Time,
+) (at time.Time, updates map[string]record.Value) {
 	terms := TermsOf(value, zone)
-	if value(trait.FieldStatus).AsText() != Active || len(value(FieldNoticeGiven)) > 0 || renewed || !terms.GoesOn() {
+	if value(trait.FieldStatus).AsText() != Active || len(value(FieldNoticeGiven)) > 0 || replaced || !terms.GoesOn() {
 		return time.Time{}, nil
 	}
 	next := terms.On(sla.DateOf(now.In(zone)))
-	return terms.NoticeUntil().Add(1).Midnight(zone), map[string]record.Value{FieldEnd: midnight(next.End, zone)}
+	return terms.NoticeUntil().Add(1).Midnight(zone), map[string]record.Value{FieldEnd: dateValue(next.End, zone)}
 }

@@ -15,8 +15,8 @@ type Notice struct {
 	Automatic func(row *record.Change) bool
 }
 
-// End returns the end of the first term that notice given on a day was in time for. It returns false if somebody set the end by hand
-// after notice was given, as with a termination agreement: that end stays.
+// End returns the end of the first term for which notice given on that day was in time. It returns false if somebody set the end
+// manually after notice was given, as with a termination agreement; that end is kept.
 func (n Notice) End(given record.Value, history []record.Change) (end record.Value, follows bool) {
 	notices := map[record.EditID]record.Value{}
 	for i := range history {
@@ -34,7 +34,7 @@ func (n Notice) End(given record.Value, history []record.Change) (end record.Val
 		if row.Field != FieldEnd || n.Automatic(row) {
 			continue
 		}
-		to, notice := dayIn(row.To, n.Zone), notices[row.Edit]
+		to, notice := dateFromValue(row.To, n.Zone), notices[row.Edit]
 		if len(notice) == 0 || len(row.From) == 0 || to != n.endAfter(agreed, notice) {
 			agreed, negotiated = to, noticed || len(notice) > 0
 		}
@@ -42,22 +42,23 @@ func (n Notice) End(given record.Value, history []record.Change) (end record.Val
 	if negotiated || agreed.IsZero() {
 		return nil, false
 	}
-	return midnight(n.endAfter(agreed, given), n.Zone), true
+	return dateValue(n.endAfter(agreed, given), n.Zone), true
 }
 
+// endAfter returns when a contract with the agreed end terminates if notice is given on the given day.
 func (n Notice) endAfter(agreed sla.Date, given record.Value) sla.Date {
 	terms := n.Terms
 	terms.End = agreed
-	return terms.On(dayIn(given, n.Zone)).End
+	return terms.On(dateFromValue(given, n.Zone)).End
 }
 
-// Reactivated reports whether an edit shows that an expired contract is still running today: its end has moved from the past to today or
-// later, or the notice that stopped its automatic renewal is withdrawn. renewed says that another contract takes its place.
-func Reactivated(before, after func(field string) record.Value, zone *time.Location, renewed bool, today sla.Date) bool {
+// IsReactivated reports whether an edit shows that an expired contract is still running today: its end has moved from the past to today
+// or later, or the notice that stopped its automatic renewal is withdrawn. replaced is true if a successor contract exists.
+func Reactivated(before, after func(field string) record.Value, zone *time.Location, replaced bool, today sla.Date) bool {
 	was, terms := TermsOf(before, zone), TermsOf(after, zone)
 	if was.End.IsZero() || !was.End.Before(today) || terms.End.IsZero() {
 		return false
 	}
 	withdrawn := len(before(FieldNoticeGiven)) > 0 && len(after(FieldNoticeGiven)) == 0
-	return !terms.End.Before(today) || withdrawn && !renewed && terms.GoesOn()
+	return !terms.End.Before(today) || withdrawn && !replaced && terms.GoesOn()
 }

@@ -2,7 +2,8 @@ package contract
 
 import "holdfast/backend/service/sla"
 
-// NextTerm gives when the contract after one begins and ends: it follows at once, and runs for as long.
+// NextTerm returns the start and end of a successor contract, which starts the day after this one ends and runs equally long. The end
+// is zero if the length is unknown.
 func NextTerm(terms Terms, start, today sla.Date) (from, until sla.Date) {
 	if terms.End.IsZero() {
 		return today, sla.Date{}
@@ -14,8 +15,8 @@ func NextTerm(terms Terms, start, today sla.Date) (from, until sla.Date) {
 	if start.IsZero() || !start.Before(from) {
 		return from, sla.Date{}
 	}
-	const monthsOfYear = 12
-	if months := (from.Year-start.Year)*monthsOfYear + int(from.Month) - int(start.Month); months > 0 && start.AddMonths(months) == from {
+	const monthsInYear = 12
+	if months := (from.Year-start.Year)*monthsInYear + int(from.Month) - int(start.Month); months > 0 && start.AddMonths(months) == from {
 		return from, from.AddMonths(months).Add(-1)
 	}
 	return from, from.Add(start.DaysUntil(terms.End))

@@ -6,63 +6,63 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// Renewal says what becomes of a contract that nobody gives notice on.
+// Renewal defines what happens to a contract if no notice is given.
 type Renewal string
 
-// The renewals. Records hold these keys, so they are only ever added.
+// Renewal modes. The values are stored in records and must not change.
 const (
-	Ends         Renewal = "ends"      // with its last day
-	ByMonths     Renewal = "by_months" // it goes on for so many months, again and again
-	ToQuarter    Renewal = "quarter"   // it goes on, and can be ended with each quarter
-	ToHalfYear   Renewal = "half_year"
-	ToYear       Renewal = "year"
-	ToMonth      Renewal = "month"
-	monthsOfYear         = 12
+	Ends          Renewal = "ends"      // the contract ends on its last day
+	ByMonths      Renewal = "by_months" // it renews repeatedly for a fixed number of months
+	ToQuarter     Renewal = "quarter"   // it continues and can be terminated at the end of each quarter
+	ToHalfYear    Renewal = "half_year"
+	ToYear        Renewal = "year"
+	ToMonth       Renewal = "month"
+	monthsPerYear         = 12
 )
 
-// Unit is what a notice period is counted in.
+// Unit is the unit of a notice period.
 type Unit string
 
-// The units. Records hold these keys, so they are only ever added.
+// Units. The values are stored in records and must not change.
 const (
 	Days   Unit = "days"
 	Weeks  Unit = "weeks"
 	Months Unit = "months"
 )
 
-const daysOfWeek = 7
+const daysPerWeek = 7
 
-// Terms are how long a contract runs, and by when one has to say that it is to end.
+// Terms are a contract's end date, notice period and renewal mode.
 type Terms struct {
-	End     sla.Date // the last day of the term; zero: none is agreed
-	Notice  int      // how long before the end of the term notice has to be given
-	Unit    Unit     // of Notice; "": months
+	End     sla.Date // the last day of the term; zero if it is open-ended
+	Notice  int      // the notice period
+	Unit    Unit     // the unit of Notice; empty means months
 	Renewal Renewal
-	Months  int // ByMonths: for how many it goes on
+	Months  int // the length of a renewal, for ByMonths
 }
 
-// NoticeUntil gives the last day on which notice can be given for the end of the term; zero where it has no end.
+// NoticeDeadline returns the last day on which notice can be given for the end of the term, or zero if there is no end.
 func (t Terms) NoticeUntil() sla.Date {
 	if t.End.IsZero() {
 		return sla.Date{}
 	}
-	after := t.End.Add(1) // a period of months is reckoned from the first day after the term: from its last one, February would lose days
+	after := t.End.Add(1) // count back from the day after the term; counting from its last day would lose days in February
 	switch t.Unit {
 	case Days:
 		after = after.Add(-t.Notice)
 	case Weeks:
-		after = after.Add(-t.Notice * daysOfWeek)
+		after = after.Add(-t.Notice * daysPerWeek)
 	default:
 		after = after.AddMonths(-t.Notice)
 	}
 	return after.Add(-1)
 }
 
-// GoesOn reports whether the contract goes on by itself when nobody gives notice.
-func (t Terms) GoesOn() bool { return !t.End.IsZero() && t.term() > 0 }
+// RenewsAutomatically reports whether the contract renews if no notice is given.
+func (t Terms) GoesOn() bool { return !t.End.IsZero() && t.renewalMonths() > 0 }
 
-// term is for how many months it goes on.
-func (t Terms) term() int {
+// renewalMonths returns the length of one renewal, or 0 if the contract does not renew.
+func (t Terms) renewalMonths() int {
 	switch t.Renewal {
 	case ByMonths:
 		return t.Months
@@ -73,18 +73,18 @@ func (t Terms) term() int {
 	case ToHalfYear:
 		return 6
 	case ToYear:
-		return monthsOfYear
+		return monthsPerYear
 	}
 	return 0
 }
 
-// Renewed gives the terms after the present one.
+// Renewed returns the terms after one renewal.
 func (t Terms) Renewed() Terms {
-	t.End = t.End.Add(1).AddMonths(t.term()).Add(-1)
+	t.End = t.End.Add(1).AddMonths(t.renewalMonths()).Add(-1)
 	return t
 }
 
-// On gives the terms as they are on a day, if nobody ever gave notice: each time that it was too late for that, the contract went on.
+// AsOf returns the terms on a day if no notice was given before it: each missed notice deadline renews the contract.
 func (t Terms) On(day sla.Date) Terms {
 	for t.GoesOn() && t.NoticeUntil().Before(day) {
 		t = t.Renewed()
@@ -92,9 +92,10 @@ func (t Terms) On(day sla.Date) Terms {
 	return t
 }
 
-// FirstEnd gives the last day of the first term of a contract that can be ended with each month, quarter or year; zero for any other.
-func FirstEnd(start sla.Date, renewal Renewal) sla.Date {
-	months := Terms{Renewal: renewal}.term()
+// FirstTermEnd returns the last day of the first term of a contract that renews by calendar month, quarter, half year or year. It is
+// zero for other contracts.
+func FirstTermEnd(start sla.Date, renewal Renewal) sla.Date {
+	months := Terms{Renewal: renewal}.renewalMonths()
 	if start.IsZero() || months == 0 {
 		return sla.Date{}
 	}
@@ -102,7 +103,7 @@ func FirstEnd(start sla.Date, renewal Renewal) sla.Date {
 	return sla.Date{Year: start.Year, Month: time.January, Day: 1}.AddMonths(last).Add(-1)
 }
 
-// SendBy gives the last working day on or before a day: on any later one nobody would send the letter. A nil calendar is always open.
+// SendBy returns the last working day on or before day, which is the last chance to send a notice. A nil calendar is always open.
 func SendBy(day sla.Date, calendar *sla.Calendar) sla.Date {
 	const longestClosure = 366
 	for back := range longestClosure {
@@ -113,40 +114,42 @@ func SendBy(day sla.Date, calendar *sla.Calendar) sla.Date {
 	return day
 }
 
-// Steps are how many days before the last day for notice the owner of a contract is reminded.
-func Steps() []int { return []int{90, 30, 7} }
+// ReminderDays returns how many days before the notice deadline the contract's owner is reminded.
+func ReminderDays() []int { return []int{90, 30, 7} }
 
-// StepOn gives the newest step that has come by a day, in days before the last day for notice; false: it is not time yet, or too late.
-func StepOn(noticeUntil, day sla.Date) (step int, due bool) {
-	left := day.DaysUntil(noticeUntil)
-	if noticeUntil.IsZero() || left < 0 {
+// DueReminder returns the latest of ReminderDays that has been reached on day. It returns false before the first reminder and after the
+// deadline.
+func StepOn(deadline, day sla.Date) (step int, due bool) {
+	left := day.DaysUntil(deadline)
+	if deadline.IsZero() || left < 0 {
 		return 0, false
 	}
-	for _, one := range Steps() {
-		if left <= one {
-			step, due = one, true
+	for _, days := range ReminderDays() {
+		if left <= days {
+			step, due = days, true
 		}
 	}
 	return step, due
 }
 
-// Period is what a price is for.
+// Period is the billing period that a price covers.
 type Period string
 
-// The periods. Records hold these keys, so they are only ever added.
+// Billing periods. The values are stored in records and must not change.
 const (
 	PerMonth    Period = "month"
 	PerQuarter  Period = "quarter"
 	PerHalfYear Period = "half_year"
 	PerYear     Period = "year"
-	Once        Period = "once" // for all of the term
+	Once        Period = "once" // the price covers the whole term
 )
 
-// Yearly gives what a price comes to in a year; 0 where it is paid once and nobody knows for how long.
-func Yearly(price int64, period Period, start, end sla.Date) int64 {
+// AnnualCost converts a price to a cost per year. A one-off price is spread over a term longer than a year, and yields 0 if the term is
+// unknown.
+func AnnualCost(price int64, period Period, start, end sla.Date) int64 {
 	switch period {
 	case PerMonth:
-		return price * monthsOfYear
+		return price * monthsPerYear
 	case PerQuarter:
 		return price * 4
 	case PerHalfYear:
@@ -158,9 +161,9 @@ func Yearly(price int64, period Period, start, end sla.Date) int64 {
 		return 0
 	}
 	after := end.Add(1)
-	months := int64((after.Year-start.Year)*monthsOfYear + int(after.Month) - int(start.Month))
-	if months <= monthsOfYear {
+	months := int64((after.Year-start.Year)*monthsPerYear + int(after.Month) - int(start.Month))
+	if months <= monthsPerYear {
 		return price
 	}
-	return (2*price*monthsOfYear + months) / (2 * months)
+	return (2*price*monthsPerYear + months) / (2 * months)
 }

@@ -34,7 +34,7 @@ func office(t *testing.T) *sla.Calendar {
 	return calendar
 }
 
-// The worked cases of contracts.
+// Worked examples of notice deadlines.
 func TestTheLastDayForNotice(t *testing.T) {
 	today := day(t, "2026-12-17")
 	for name, one := range map[string]struct {
@@ -54,7 +54,7 @@ func TestTheLastDayForNotice(t *testing.T) {
 			end: "2027-02-28", notice: "2026-12-31", sendBy: "2026-12-31",
 		},
 		"six weeks to the end of a quarter": {
-			terms: contract.Terms{End: contract.FirstEnd(day(t, "2025-02-10"), contract.ToQuarter), Notice: 6, Unit: contract.Weeks, Renewal: contract.ToQuarter},
+			terms: contract.Terms{End: contract.FirstTermEnd(day(t, "2025-02-10"), contract.ToQuarter), Notice: 6, Unit: contract.Weeks, Renewal: contract.ToQuarter},
 			on:    today, end: "2027-03-31", notice: "2027-02-17", sendBy: "2027-02-17",
 		},
 		"thirty days, on the last day on which it can be given": {
@@ -100,7 +100,7 @@ func TestTheFirstTermEndsWithItsPeriod(t *testing.T) {
 		{"2026-07-01", "", contract.ByMonths},
 		{"", "", contract.ToYear},
 	} {
-		if got := contract.FirstEnd(day(t, one.start), one.renewal); got != day(t, one.end) {
+		if got := contract.FirstTermEnd(day(t, one.start), one.renewal); got != day(t, one.end) {
 			t.Errorf("from %s, to the end of a %s: %v, want %s", one.start, one.renewal, got, one.end)
 		}
 	}
@@ -122,14 +122,14 @@ func TestWhatAPriceComesToInAYear(t *testing.T) {
 	for period, want := range map[contract.Period]int64{
 		contract.PerMonth: 120000, contract.PerQuarter: 40000, contract.PerHalfYear: 20000, contract.PerYear: 10000, contract.Once: 3333, "": 3333,
 	} {
-		if got := contract.Yearly(10000, period, start, end); got != want {
+		if got := contract.AnnualCost(10000, period, start, end); got != want {
 			t.Errorf("100.00 %q comes to %d a year, want %d", period, got, want)
 		}
 	}
-	if got := contract.Yearly(10000, contract.Once, start, day(t, "2026-06-30")); got != 10000 {
+	if got := contract.AnnualCost(10000, contract.Once, start, day(t, "2026-06-30")); got != 10000 {
 		t.Errorf("what is paid once for half a year comes to %d", got)
 	}
-	if got := contract.Yearly(10000, contract.Once, start, sla.Date{}); got != 0 {
+	if got := contract.AnnualCost(10000, contract.Once, start, sla.Date{}); got != 0 {
 		t.Errorf("what is paid once for nobody knows how long comes to %d a year", got)
 	}
 }

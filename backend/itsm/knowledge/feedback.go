@@ -9,38 +9,38 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// Names in the map of an item of FieldFeedback, beside trait.ItemText.
+// Keys in the map of a FieldFeedback item, in addition to trait.ItemText.
 const (
 	itemHelped  = "helped"
-	itemAnswers = "answers" // the remark that this item answers
+	itemAnswers = "answers" // the id of the feedback that this item answers
 )
 
-// Remark is what a reader said of an article.
-type Remark struct {
+// Feedback is a reader's comment on an article.
+type Feedback struct {
 	record.Item
 	Text   string
 	Helped bool
-	Answer *record.Item // of whoever keeps the article; nil: it waits for one
+	Answer *record.Item // the maintainer's answer; nil if there is none yet
 }
 
-// AnswerText gives what was said to the reader; it may be empty.
-func (r *Remark) AnswerText() string {
+// AnswerText returns the text of the answer, which may be empty.
+func (r *Feedback) AnswerText() string {
 	if r.Answer == nil {
 		return ""
 	}
 	return r.Answer.Value.AsNamed()[trait.ItemText].AsText()
 }
 
-// Remarks gives what readers said, the earliest first.
-func Remarks(state *record.State) []Remark {
+// FeedbackOf returns the readers' feedback on an article, oldest first.
+func Remarks(state *record.State) []Feedback {
 	items := state.Fields[FieldFeedback].Items
-	var remarks []Remark
+	var remarks []Feedback
 	for _, item := range items {
 		named := item.Value.AsNamed()
-		if len(named) == 0 || len(named[itemAnswers]) > 0 { // one that was removed for good says nothing
+		if len(named) == 0 || len(named[itemAnswers]) > 0 { // an erased item is empty
 			continue
 		}
-		remark := Remark{Item: item, Text: named[trait.ItemText].AsText(), Helped: named[itemHelped].AsFlag()}
+		remark := Feedback{Item: item, Text: named[trait.ItemText].AsText(), Helped: named[itemHelped].AsFlag()}
 		answers := func(other record.Item) bool { return other.Value.AsNamed()[itemAnswers].AsText() == item.ID.String() }
 		if at := slices.IndexFunc(items, answers); at >= 0 {
 			remark.Answer = &items[at]
@@ -50,7 +50,7 @@ func Remarks(state *record.State) []Remark {
 	return remarks
 }
 
-// ReviewDue reports whether somebody has to see if a published article is still right. now is in the site's zone.
+// IsReviewDue reports whether a published article has reached its review date. now must be in the site's time zone.
 func ReviewDue(state *record.State, now time.Time) bool {
 	on := state.Shown(FieldReviewOn)
 	at := on.AsInstant().Time()
@@ -59,15 +59,15 @@ func ReviewDue(state *record.State, now time.Time) bool {
 	return len(on) > 0 && state.Shown(FieldStatus).AsText() == Published && reached
 }
 
-// Waits reports whether an article waits for whoever answers for it: its review is due, or a reader said something that nobody has answered.
+// NeedsAttention reports whether an article's owner has to act, because its review is due or it has unanswered feedback.
 func Waits(state *record.State, now time.Time) bool {
 	if state.Archived || state.Shown(FieldStatus).AsText() == Retired {
 		return false
 	}
-	return ReviewDue(state, now) || slices.ContainsFunc(Remarks(state), func(r Remark) bool { return r.Answer == nil })
+	return ReviewDue(state, now) || slices.ContainsFunc(Remarks(state), func(r Feedback) bool { return r.Answer == nil })
 }
 
-// IsRating reports whether a mutation says no more than how an article helped, which whoever reads it may say.
+// IsRating reports whether a mutation only rates an article or leaves feedback, which every reader may do.
 func IsRating(m *record.Mutation) bool {
 	switch m.Field {
 	case FieldHelpful, FieldNotHelpful:

@@ -9,14 +9,14 @@ import (
 	"holdfast/backend/itsm/knowledge"
 )
 
-func said(id byte, parts map[string]record.Value) record.Item {
+func feedbackItem(id byte, parts map[string]record.Value) record.Item {
 	return record.Item{ID: record.ID{id}, Value: record.Named(parts)}
 }
 
 func TestAnArticleWaitsForWhoeverKeepsIt(t *testing.T) {
 	now := time.Date(2026, 4, 3, 14, 0, 0, 0, time.UTC)
-	remark := said(1, map[string]record.Value{"text": record.Text("Step 3 is missing"), "helped": record.Flag(false)})
-	answered := said(2, map[string]record.Value{"text": record.Text("Added"), "answers": record.Text(record.ID{1}.String())})
+	remark := feedbackItem(1, map[string]record.Value{"text": record.Text("Step 3 is missing"), "helped": record.Flag(false)})
+	answered := feedbackItem(2, map[string]record.Value{"text": record.Text("Added"), "answers": record.Text(record.ID{1}.String())})
 	removed := record.Item{ID: record.ID{3}}
 	for name, one := range map[string]struct {
 		status string

@@ -1,4 +1,6 @@
-// Package knowledge defines articles and their life cycle.
+// Package knowledge defines knowledge base articles, their workflow and reader feedback.
+//
+// It is the root of the knowledge area. Operations are in service, routes in httpapi, and module registers the area.
 package knowledge
 
 import (
@@ -9,10 +11,10 @@ import (
 	"holdfast/backend/engine/workflow"
 )
 
-// Article is the name of the kind.
+// Article is the record kind.
 const Article = "article"
 
-// Names of the fields that rules and lists refer to.
+// Field names.
 const (
 	FieldTitle  = "title"
 	FieldBody   = "body"
@@ -22,7 +24,7 @@ const (
 	FieldInPortal   = "in_portal"
 	FieldHelpful    = "helpful"
 	FieldNotHelpful = "not_helpful"
-	FieldFeedback   = "feedback" // what readers said, and the answers to it
+	FieldFeedback   = "feedback" // readers' feedback and the answers to it
 )
 
 // States of an article.
@@ -33,7 +35,7 @@ const (
 	Retired   = "retired"
 )
 
-// Kinds gives the definitions of this area.
+// Kinds returns the record kinds of this package.
 func Kinds() []record.Kind {
 	kind := record.Kind{
 		Name: Article, Label: "Article", Prefix: "KB", Shared: true, Title: FieldTitle,
@@ -61,7 +63,7 @@ func Kinds() []record.Kind {
 	return []record.Kind{trait.Judging(trait.Extend(kind, trait.Approved), FieldTitle, FieldBody)}
 }
 
-// Lifecycles gives the states of an article and the steps between them.
+// Workflows returns the workflow of an article.
 func Lifecycles() []workflow.Definition {
 	return []workflow.Definition{{
 		Kind: Article,

@@ -1,4 +1,7 @@
-// Package problem defines problems: what lies behind several incidents, what helps against it meanwhile, and how it ends.
+// Package problem defines problems (the root cause behind incidents, its workaround and its resolution) and finds clusters of similar
+// incidents.
+//
+// It is the root of the problem area. Operations are in service, routes in httpapi, and module registers the area.
 package problem
 
 import (
@@ -10,16 +13,16 @@ import (
 	"holdfast/backend/engine/workflow"
 )
 
-// Problem is the name of the kind.
+// Problem is the record kind.
 const Problem = "problem"
 
-// Names of the fields that rules and lists refer to, beside those of its traits.
+// Field names, in addition to those of the traits.
 const (
 	FieldSymptoms       = "symptoms"
 	FieldCause          = "cause"
 	FieldWorkaround     = "workaround"
 	FieldFix            = "fix"
-	FieldKnownError     = "known_error" // cause and workaround are known: it is offered while a ticket is typed
+	FieldKnownError     = "known_error" // cause and workaround are known, so it is suggested while a ticket is typed
 	FieldService        = "service"
 	FieldResolutionCode = "resolution_code"
 	FieldResolutionText = "resolution_text"
@@ -38,13 +41,13 @@ const (
 	Cancelled = "cancelled"
 )
 
-// How a problem ends.
+// Resolution codes.
 const (
 	FixApplied   = "fix_applied"
 	RiskAccepted = "risk_accepted"
 )
 
-// Kinds gives the definitions of this area.
+// Kinds returns the record kinds of this package.
 func Kinds() []record.Kind {
 	return []record.Kind{trait.Compose(record.Kind{
 		Name: Problem, Label: "Problem", Prefix: "PRB", Title: trait.FieldTitle, Like: "ticket",
@@ -70,7 +73,7 @@ func Kinds() []record.Kind {
 	}, trait.Numbered, trait.Titled, trait.Staged, trait.Prioritised, trait.Owned, trait.Staffed, trait.Tagged, trait.Discussed, trait.Brought, trait.Linked)}
 }
 
-// Lifecycles gives the states of a problem and the steps between them.
+// Workflows returns the workflow of a problem.
 func Lifecycles() []workflow.Definition {
 	leads := []string{"service-owner", "service-manager", "administrator"}
 	ending := []string{FieldResolutionCode}
@@ -103,8 +106,8 @@ func Lifecycles() []workflow.Definition {
 	}}
 }
 
-// Lacking names what a problem still needs to become resolved, beyond its life cycle: a fix that is applied has a cause and says what was done, and a risk is
-// accepted for a reason.
+// MissingFields returns the fields that a problem needs, beyond those of its workflow, to enter the state to. Resolving with a fix
+// needs the cause and the fix; accepting the risk needs a reason.
 func Lacking(to string, value func(field string) record.Value) []string {
 	if to != Resolved {
 		return nil
@@ -113,16 +116,16 @@ func Lacking(to string, value func(field string) record.Value) []string {
 	if value(FieldResolutionCode).AsText() == RiskAccepted {
 		needed = []string{FieldResolutionText}
 	}
-	var lacking []string
+	var missing []string
 	for _, field := range needed {
 		if len(value(field)) == 0 {
-			lacking = append(lacking, field)
+			missing = append(missing, field)
 		}
 	}
-	return lacking
+	return missing
 }
 
-// Implied gives the fields that follow from others: a problem is a known error as soon as its cause and a workaround are written down.
+// DerivedFields marks a problem as a known error as soon as it has both a cause and a workaround.
 func Implied(value func(field string) record.Value) map[string]record.Value {
 	known := value(FieldCause).AsText() != "" && value(FieldWorkaround).AsText() != ""
 	if !known && len(value(FieldKnownError)) == 0 {
@@ -131,7 +134,8 @@ func Implied(value func(field string) record.Value) map[string]record.Value {
 	return map[string]record.Value{FieldKnownError: record.Flag(known)}
 }
 
-// Usual says how a problem ends from where it stands: whoever is fixing it has fixed it, and callers read what was done; before that a risk can only be accepted.
+// TransitionDefaults returns the default values for resolving a problem. During the fix, the code is FixApplied and the fix becomes the
+// resolution that requesters read. In earlier states the code is RiskAccepted.
 func Usual(to string, value func(field string) record.Value) map[string]record.Value {
 	switch {
 	case to != Resolved:

@@ -16,7 +16,7 @@ const ItemAudience = "audience"
 // ownTicket stands for the ticket that holds the reply, whose id changes when it moves to another site.
 const ownTicket = "own"
 
-// Audience returns the value of ItemAudience for a reply on the holder.
+// EncodeAudience returns the value of ItemAudience for a reply that is stored on the ticket holder.
 func Audience(holder record.ID, tickets []record.ID) record.Value {
 	return record.Text(strings.ReplaceAll(strings.Join(uuid.UUIDs(tickets).Strings(), " "), holder.String(), ownTicket))
 }

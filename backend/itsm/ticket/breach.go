@@ -12,59 +12,61 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// FieldBreaches is the list of what was noted of broken promises: that one was broken, and that it turned out not to have been. Nothing in it is ever taken
-// out.
+// FieldBreaches is the append-only log of a ticket's SLA breaches. An entry either records a breach or retracts one that turned out not
+// to have happened.
 const FieldBreaches = trait.FieldBreaches
 
-// Names in the map of its items.
+// Keys in the map of a FieldBreaches item.
 const (
-	itemMetric = "metric"
-	itemStart  = "start"
-	itemTarget = "target"
-	itemPolicy = "policy"
-	itemWhen   = "when"
-	itemUntrue = "untrue"
+	itemMetric    = "metric"
+	itemStart     = "start"
+	itemTarget    = "target"
+	itemPolicy    = "policy"
+	itemWhen      = "when"
+	itemRetracted = "untrue"
 )
 
-// Breach is one promise that was broken: of a clock, in one of its cycles, under one target.
+// Breach is one missed SLA target, identified by its timer, the timer's cycle and the target.
 type Breach struct {
-	Metric string    // the clock's name
-	Party  string    // with whom, for an agreement
-	Start  time.Time // of the cycle
-	Target string    // what was promised, in words
-	Policy string    // by which policy, with its version
-	When   time.Time // the instant at which the target ran out
+	Metric string    // the name of the SLA timer
+	Party  string    // the other party, if the target belongs to an OLA or underpinning contract
+	Start  time.Time // when the cycle started
+	Target string    // the target in readable form
+	Policy string    // the policy that set the target, with its version
+	When   time.Time // when the target was breached
 }
 
-// key names the promise: a policy that says the same in another version promises nothing else.
+// key identifies the breach. It leaves out the policy, so that a new policy version with the same target does not cause a second
+// breach.
 func (b *Breach) key() string {
 	return strings.Join([]string{b.Metric + b.Party, strconv.FormatInt(b.Start.UnixMilli(), 10), b.Target}, "\x00")
 }
 
-// Same reports whether both are of one promise.
+// Same reports whether both breaches concern the same timer, cycle and target.
 func (b *Breach) Same(other Breach) bool { return b.key() == other.key() }
 
-// BreachIn reads an item of FieldBreaches; untrue says that the promise turned out not to have been broken.
-func BreachIn(value record.Value) (b Breach, untrue, ok bool) {
+// ParseBreach decodes an item of FieldBreaches. retracted is true if the item withdraws the breach.
+func BreachIn(value record.Value) (b Breach, retracted, ok bool) {
 	named := value.AsNamed()
 	b = Breach{
 		Metric: named[itemMetric].AsText(), Start: named[itemStart].AsInstant().Time(), Target: named[itemTarget].AsText(),
 		Policy: named[itemPolicy].AsText(), When: named[itemWhen].AsInstant().Time(), Party: named[itemTeam].AsText(),
 	}
-	return b, named[itemUntrue].AsFlag(), b.Metric != "" && b.Target != ""
+	return b, named[itemRetracted].AsFlag(), b.Metric != "" && b.Target != ""
 }
 
-// Noted are the breaches of a ticket with how often each was noted and taken back: an odd number of times means that it stands.
-type Noted struct {
+// BreachLog counts the entries for each breach of a ticket. Entries alternately record and retract a breach, so an odd count means that
+// it is active.
+type BreachLog struct {
 	record  record.ID
 	counts  map[string]int
 	breach  map[string]Breach
 	ordered []string
 }
 
-// NotedOn reads what was noted on a ticket.
-func NotedOn(state *record.State) *Noted {
-	n := &Noted{record: state.ID, counts: map[string]int{}, breach: map[string]Breach{}}
+// ReadBreachLog builds the breach log of a ticket.
+func NotedOn(state *record.State) *BreachLog {
+	n := &BreachLog{record: state.ID, counts: map[string]int{}, breach: map[string]Breach{}}
 	for _, item := range state.Fields[FieldBreaches].Items {
 		b, _, ok := BreachIn(item.Value)
 		if !ok {
@@ -80,23 +82,23 @@ func NotedOn(state *record.State) *Noted {
 	return n
 }
 
-// Stands reports whether a breach is noted and was not taken back since.
-func (n *Noted) Stands(b Breach) bool { return n.counts[b.key()]%2 == 1 }
+// IsActive reports whether a breach is recorded and has not been retracted since.
+func (n *BreachLog) Stands(b Breach) bool { return n.counts[b.key()]%2 == 1 }
 
-// Standing gives the breaches that are noted and stand, by when they were first noted.
-func (n *Noted) Standing() []Breach {
-	var standing []Breach
+// Active returns the active breaches in the order in which they were first recorded.
+func (n *BreachLog) Standing() []Breach {
+	var active []Breach
 	for _, key := range n.ordered {
 		if n.counts[key]%2 == 1 {
-			standing = append(standing, n.breach[key])
+			active = append(active, n.breach[key])
 		}
 	}
-	return standing
+	return active
 }
 
-// Turn gives the entry that notes a breach which does not stand, or takes back one that does. Its id follows from the ticket, the promise and how often it
-// turned before, so whoever notes it makes the same entry.
-func (n *Noted) Turn(b Breach) record.Mutation {
+// Toggle returns the mutation that records an inactive breach or retracts an active one. The item id derives from the ticket, the
+// breach and its entry count, so every device produces the same entry.
+func (n *BreachLog) Turn(b Breach) record.Mutation {
 	key := b.key()
 	named := map[string]record.Value{
 		itemMetric: record.Text(b.Metric), itemStart: record.Instant(clock.At(b.Start)), itemTarget: record.Text(b.Target),
@@ -106,7 +108,7 @@ func (n *Noted) Turn(b Breach) record.Mutation {
 		named[itemTeam] = record.Text(b.Party)
 	}
 	if n.Stands(b) {
-		named[itemUntrue] = record.Flag(true)
+		named[itemRetracted] = record.Flag(true)
 	}
 	return record.Mutation{
 		Op: record.OpAppend, Record: n.record, Field: FieldBreaches, Value: record.Named(named),

@@ -1,4 +1,8 @@
-// Package ticket defines incidents and requests: their fields, and the rules that need nothing but the record.
+// Package ticket defines incidents and requests: their fields, and the rules that need nothing but the record (merging, SLA breaches,
+// survey ratings).
+//
+// It is the root of the ticket area. Sub-package visit models field service visits, handover models shift handover notes, and
+// tickettest generates tickets for benchmarks. Operations are in service, routes in httpapi, and module registers the area.
 package ticket
 
 import (
@@ -10,30 +14,30 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// The names of the kinds.
+// Record kinds.
 const (
 	Incident = "incident"
 	Request  = "request"
-	// Category is a category that a site uses beside those of the configuration, as an import brings them along.
+	// Category is a site's own ticket category, in addition to the configured ones. Imports create them.
 	Category = "category"
 )
 
-// Names of the fields that rules, lists and imports refer to, beside those of its traits.
+// Field names, in addition to those of the traits.
 const (
 	FieldCategory    = "category"
 	FieldSubcategory = "subcategory"
 	FieldChannel     = "channel"
 	FieldLocation    = "location"
-	FieldMajor       = "major"        // of an incident: it hits so many that it is led and reviewed apart
-	FieldPaperNumber = "paper_number" // of an incident that was first written on paper
+	FieldMajor       = "major"        // marks a major incident, which has its own coordination and review
+	FieldPaperNumber = "paper_number" // the number of an incident that was first logged on paper
 )
 
-// Kinds gives the definitions of this area.
+// Kinds returns the record kinds of this package.
 func Kinds() []record.Kind {
 	return []record.Kind{
-		composed(record.Kind{Name: Incident, Label: "Incident", Prefix: "INC", Fields: []record.Definition{major(), paperNumber()}}),
+		withTicketFields(record.Kind{Name: Incident, Label: "Incident", Prefix: "INC", Fields: []record.Definition{majorField(), paperNumberField()}}),
 		trait.Judging(
-			trait.Extend(composed(record.Kind{Name: Request, Label: "Request", Prefix: "REQ"}), trait.Approved),
+			trait.Extend(withTicketFields(record.Kind{Name: Request, Label: "Request", Prefix: "REQ"}), trait.Approved),
 			trait.FieldTitle, trait.FieldDescription, trait.FieldService, trait.FieldCaller, attachment.Field,
 		),
 		{Name: Category, Label: "Category", Title: trait.FieldTitle, Fields: []record.Definition{
@@ -43,19 +47,19 @@ func Kinds() []record.Kind {
 	}
 }
 
-// Is reports whether records of the kind are tickets.
+// IsTicket reports whether a kind is an incident or a request.
 func Is(kind string) bool { return kind == Incident || kind == Request }
 
-func major() record.Definition {
+func majorField() record.Definition {
 	return record.Definition{Name: FieldMajor, Label: "Major incident", Rule: record.RuleRegister, Type: record.TypeFlag}
 }
 
-func paperNumber() record.Definition {
+func paperNumberField() record.Definition {
 	return record.Definition{Name: FieldPaperNumber, Label: "Number on paper", Rule: record.RuleUnique, Type: record.TypeText, Searchable: true}
 }
 
-// composed gives a kind of ticket: what tickets have by their traits, and what they have of their own.
-func composed(kind record.Kind) record.Kind {
+// withTicketFields adds the fields and traits that incidents and requests share to a kind.
+func withTicketFields(kind record.Kind) record.Kind {
 	kind.Title = trait.FieldTitle
 	kind.Fields = slices.Concat([]record.Definition{
 		{Name: FieldCategory, Label: "Category", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Open: true},

@@ -9,40 +9,40 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// FieldRatings holds the caller's answers to the survey. The last one counts.
+// FieldRatings holds the requester's answers to the satisfaction survey. The latest one counts.
 const FieldRatings = "ratings"
 
-// Rating is one of them.
+// Rating is one answer to the satisfaction survey.
 type Rating struct {
 	Mark      int64  `json:"mark" minimum:"1" maximum:"5"`
 	Recommend *int64 `json:"recommend,omitempty" minimum:"0" maximum:"10"`
 	Text      string `json:"text,omitempty"`
 }
 
-// Valid reports whether its numbers are on their scales.
+// Valid reports whether the score is 1 to 5 and the recommendation, if given, is 0 to 10.
 func (r *Rating) Valid() bool {
 	return r.Mark >= 1 && r.Mark <= 5 && (r.Recommend == nil || *r.Recommend >= 0 && *r.Recommend <= 10)
 }
 
-// Bad reports whether somebody has to look into it; false for nil.
+// IsPoor reports whether the score is 2 or less and so needs a follow-up. It is false for nil.
 func (r *Rating) Bad() bool { return r != nil && r.Mark <= 2 }
 
-// Value gives its entry.
+// Value encodes the rating as an item of FieldRatings.
 func (r *Rating) Value() record.Value {
-	said := map[string]record.Value{"mark": record.Integer(r.Mark), trait.ItemText: record.Text(r.Text)}
+	named := map[string]record.Value{"mark": record.Integer(r.Mark), trait.ItemText: record.Text(r.Text)}
 	if r.Recommend != nil {
-		said["recommend"] = record.Integer(*r.Recommend)
+		named["recommend"] = record.Integer(*r.Recommend)
 	}
-	return record.Named(said)
+	return record.Named(named)
 }
 
-// RatingOn gives the one that counts, and who entered it when; nil: there is none.
+// LatestRating returns a ticket's latest valid rating, or nil, and who entered it when.
 func RatingOn(state *record.State) (*Rating, record.Origin) {
 	for _, item := range slices.Backward(state.Fields[FieldRatings].Items) {
-		said := item.Value.AsNamed()
-		r := &Rating{Mark: said["mark"].AsInteger(), Text: said[trait.ItemText].AsText()}
-		if len(said["recommend"]) > 0 {
-			r.Recommend = new(said["recommend"].AsInteger())
+		named := item.Value.AsNamed()
+		r := &Rating{Mark: named["mark"].AsInteger(), Text: named[trait.ItemText].AsText()}
+		if len(named["recommend"]) > 0 {
+			r.Recommend = new(named["recommend"].AsInteger())
 		}
 		if r.Valid() {
 			return r, item.Origin
@@ -51,11 +51,11 @@ func RatingOn(state *record.State) (*Rating, record.Origin) {
 	return nil, record.Origin{}
 }
 
-var markWritten = regexp.MustCompile(`(?is)^([1-5])(?: ?(?:/|of|von) ?5| stars?| Sterne?)? *(?:$|\n|[-–,.!:]+(?:\s|$))(.*)`)
+var leadingScorePattern = regexp.MustCompile(`(?is)^([1-5])(?: ?(?:/|of|von) ?5| stars?| Sterne?)? *(?:$|\n|[-–,.!:]+(?:\s|$))(.*)`)
 
-// RatingIn reads a mail that begins with a mark; nil for others, such as "3 printers fail".
+// ParseRating parses an e-mail reply that starts with a score. It returns nil for other text, such as "3 printers fail".
 func RatingIn(text string) *Rating {
-	found := markWritten.FindStringSubmatch(text)
+	found := leadingScorePattern.FindStringSubmatch(text)
 	if found == nil {
 		return nil
 	}

@@ -12,21 +12,21 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// FieldReminders is the list of the steps that a ticket's clocks have come to, each once for a cycle.
+// FieldReminders lists the escalation steps that a ticket's SLA timers have reached, each once per cycle.
 const FieldReminders = trait.FieldReminders
 
-// itemStep names the step in the map of its items.
+// itemStep is the key of the step in a FieldReminders item.
 const itemStep = "step"
 
-// Reminder is a step that a clock came to, such as three quarters of its time.
+// Reminder is an escalation step that an SLA timer has reached, such as 75% of its target.
 type Reminder struct {
 	Metric string
 	Party  string
-	Start  time.Time // of the cycle
+	Start  time.Time // when the cycle started
 	Step   string
 }
 
-// ReminderIn reads an item of FieldReminders.
+// ParseReminder decodes an item of FieldReminders.
 func ReminderIn(value record.Value) (r Reminder, ok bool) {
 	named := value.AsNamed()
 	r = Reminder{Metric: named[itemMetric].AsText(), Party: named[itemTeam].AsText(), Step: named[itemStep].AsText()}
@@ -34,7 +34,8 @@ func ReminderIn(value record.Value) (r Reminder, ok bool) {
 	return r, r.Metric != "" && r.Step != ""
 }
 
-// Entry gives what notes the step. Its id follows from the ticket, the cycle and the step, so whoever notes it makes the same entry.
+// Mutation returns the mutation that records the reminder. The item id derives from the ticket, the cycle and the step, so every device
+// produces the same entry.
 func (r *Reminder) Entry(ticket record.ID) record.Mutation {
 	key := strings.Join([]string{"step", r.Metric, r.Party, strconv.FormatInt(r.Start.UnixMilli(), 10), r.Step}, "\x00")
 	named := map[string]record.Value{itemMetric: record.Text(r.Metric), itemStep: record.Text(r.Step), itemStart: record.Instant(clock.At(r.Start))}

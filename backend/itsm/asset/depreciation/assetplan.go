@@ -8,11 +8,12 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// PlanOf reads how an asset is written off, and the fields that are missing for it.
+// PlanOf returns an asset's depreciation plan and the fields that are missing or invalid for it. monthsOf returns the default useful
+// life of a class.
 func PlanOf(state *record.State, monthsOf func(class string) int, zone *time.Location) (Plan, []string) {
 	plan := Plan{
-		Price: state.Shown(asset.FieldPrice).AsInteger(), Rest: state.Shown(asset.FieldRestValue).AsInteger(),
-		Months: int(min(max(state.Shown(asset.FieldLifeMonths).AsInteger(), 0), lifeMonthsMax)),
+		Price: state.Shown(asset.FieldPrice).AsInteger(), ResidualValue: state.Shown(asset.FieldRestValue).AsInteger(),
+		Months: int(min(max(state.Shown(asset.FieldLifeMonths).AsInteger(), 0), maxUsefulLifeMonths)),
 		Bought: sla.FieldDate(state, asset.FieldPurchasedAt, zone), Left: sla.FieldDate(state, asset.FieldLeftOn, zone),
 	}
 	if len(state.Shown(asset.FieldLifeMonths)) == 0 {
@@ -21,20 +22,20 @@ func PlanOf(state *record.State, monthsOf func(class string) int, zone *time.Loc
 	if status := state.Fields[asset.FieldStatus]; plan.Left.IsZero() && len(status.Values) > 0 && status.Values[0].Value.AsText() == asset.Disposed {
 		plan.Left = sla.DateOf(status.Values[0].Origin.When().Time().In(zone))
 	}
-	lacking := []string{}
-	for _, one := range []struct {
+	missing := []string{}
+	for _, check := range []struct {
 		field string
 		there bool
 	}{
 		{asset.FieldPrice, plan.Price > 0}, {asset.FieldPurchasedAt, !plan.Bought.IsZero()}, {asset.FieldLifeMonths, plan.Months > 0},
-		{asset.FieldRestValue, plan.Rest >= 0 && plan.Rest <= max(plan.Price, 0)},
+		{asset.FieldRestValue, plan.ResidualValue >= 0 && plan.ResidualValue <= max(plan.Price, 0)},
 	} {
-		if !one.there {
-			lacking = append(lacking, one.field)
+		if !check.there {
+			missing = append(missing, check.field)
 		}
 	}
-	return plan, lacking
+	return plan, missing
 }
 
-// lifeMonthsMax is a hundred years: more is a slip of the key.
-const lifeMonthsMax = 1200
+// maxUsefulLifeMonths is a hundred years. Anything longer is a typing error.
+const maxUsefulLifeMonths = 1200

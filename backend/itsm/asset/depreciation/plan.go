@@ -1,90 +1,92 @@
-// Package depreciation reckons what things are still worth: straight line, by month, to the cent. It is pure.
+// Package depreciation computes book values with monthly straight-line depreciation, exact to the cent. It does no I/O.
 package depreciation
 
 import "holdfast/backend/service/sla"
 
-const monthsOfYear = 12
+const monthsPerYear = 12
 
-// Plan is how something is written off: in equal parts from the month in which it was bought.
+// Plan describes how an asset is depreciated: in equal monthly amounts, starting in the month of purchase.
 type Plan struct {
-	Price  int64 // in the smallest unit of the currency, such as cents
-	Rest   int64 // what it is worth in the end
-	Months int   // over how many it is written off; 0: it keeps its value
-	Bought sla.Date
-	Left   sla.Date // when it was sold or disposed of; zero: it is still here
+	Price         int64 // in the smallest unit of the currency, such as cents
+	ResidualValue int64 // the value after full depreciation
+	Months        int   // the useful life; 0 means that the asset is not depreciated
+	Bought        sla.Date
+	Left          sla.Date // the date of sale or disposal; zero if the asset is still owned
 }
 
-// Sound reports whether something can be reckoned with it.
-func (p Plan) Sound() bool {
-	return p.Months > 0 && !p.Bought.IsZero() && p.Rest >= 0 && p.Price >= p.Rest && p.Price > 0
+// IsValid reports whether the plan is complete and consistent enough to compute with.
+func (p Plan) IsValid() bool {
+	return p.Months > 0 && !p.Bought.IsZero() && p.ResidualValue >= 0 && p.Price >= p.ResidualValue && p.Price > 0
 }
 
-// WrittenOff gives how much of the price is written off by the end of the month of a day. The month in which it was bought counts, that in which it left does
-// not.
-func (p Plan) WrittenOff(day sla.Date) int64 {
-	if !p.Sound() {
+// AccumulatedDepreciation returns the total depreciation up to the end of the month that contains day. The month of purchase counts,
+// and the month of disposal does not.
+func (p Plan) AccumulatedDepreciation(day sla.Date) int64 {
+	if !p.IsValid() {
 		return 0
 	}
 	months := monthsBetween(p.Bought, day) + 1
 	if !p.Left.IsZero() {
 		months = min(months, monthsBetween(p.Bought, p.Left))
 	}
-	return share(p.Price-p.Rest, int64(max(0, min(months, p.Months))), int64(p.Months))
+	return prorate(p.Price-p.ResidualValue, int64(max(0, min(months, p.Months))), int64(p.Months))
 }
 
-// Value gives what it is worth at the end of the month of a day, whether it is still here or not.
-func (p Plan) Value(day sla.Date) int64 { return p.Price - p.WrittenOff(day) }
+// BookValue returns the value at the end of the month that contains day, even if the asset has been disposed of.
+func (p Plan) Value(day sla.Date) int64 { return p.Price - p.AccumulatedDepreciation(day) }
 
-// share gives of a sum the part that so many of all months are, rounded half up. Reckoned from the whole each time, the parts add up exactly.
-func share(sum, months, all int64) int64 { return (2*sum*months + all) / (2 * all) }
+// prorate returns sum × months / all, rounded half up. Because it always starts from the whole sum, the monthly amounts add up
+// exactly.
+func prorate(sum, months, all int64) int64 { return (2*sum*months + all) / (2 * all) }
 
 func monthsBetween(from, to sla.Date) int {
-	return (to.Year-from.Year)*monthsOfYear + int(to.Month) - int(from.Month)
+	return (to.Year-from.Year)*monthsPerYear + int(to.Month) - int(from.Month)
 }
 
-// Year is a fiscal year. It is called by the calendar year in which it begins.
+// FiscalYear is a fiscal year. It is named after the calendar year in which it starts.
 type Year struct {
 	First sla.Date
 	Last  sla.Date
 }
 
-// YearOf gives the fiscal year that a day lies in, where the years begin with a month.
-func YearOf(day sla.Date, begins int) Year {
+// FiscalYearOf returns the fiscal year that contains day. startMonth is 1 to 12.
+func YearOf(day sla.Date, startMonth int) Year {
 	year := day.Year
-	if int(day.Month) < begins {
+	if int(day.Month) < startMonth {
 		year--
 	}
-	return YearCalled(year, begins)
+	return YearCalled(year, startMonth)
 }
 
-// YearCalled gives the fiscal year that begins in a calendar year.
-func YearCalled(year, begins int) Year {
-	first := sla.Date{Year: year, Month: 1, Day: 1}.AddMonths(begins - 1)
-	return Year{first, first.AddMonths(monthsOfYear).Add(-1)}
+// FiscalYearStarting returns the fiscal year that starts in the given calendar year.
+func YearCalled(year, startMonth int) Year {
+	first := sla.Date{Year: year, Month: 1, Day: 1}.AddMonths(startMonth - 1)
+	return Year{first, first.AddMonths(monthsPerYear).Add(-1)}
 }
 
-// Next gives the year after it.
+// Next returns the following fiscal year.
 func (y Year) Next() Year {
 	first := y.Last.Add(1)
-	return Year{first, first.AddMonths(monthsOfYear).Add(-1)}
+	return Year{first, first.AddMonths(monthsPerYear).Add(-1)}
 }
 
-// Entry is what a fiscal year does to something's value.
+// Entry is one fiscal year of a depreciation schedule.
 type Entry struct {
-	Year       Year
-	Before     int64 // its value when the year began; of what was bought in it, the price
-	WrittenOff int64 // in the year
-	After      int64 // its value when the year ended, 0 where it has left
-	Left       int64 // what it was still worth when it left in the year
+	Year          Year
+	Before        int64 // the opening book value, or the price if the asset was bought in this year
+	WrittenOff    int64 // the depreciation in this year
+	After         int64 // the closing book value; 0 after disposal
+	DisposalValue int64 // the book value at disposal, if that was in this year
 }
 
-// In gives what a fiscal year does to its value; false: it was not here in that year.
+// EntryFor returns the schedule entry of a fiscal year. It returns false if the plan is invalid or the asset was not owned in that
+// year.
 func (p Plan) In(year Year) (Entry, bool) {
 	gone := !p.Left.IsZero() && p.Left.Before(year.First)
-	if !p.Sound() || gone || year.Last.Before(p.Bought) {
+	if !p.IsValid() || gone || year.Last.Before(p.Bought) {
 		return Entry{}, false
 	}
-	written := p.WrittenOff(year.Last)
+	written := p.AccumulatedDepreciation(year.Last)
 	before := p.Price
 	if p.Bought.Before(year.First) {
 		before = p.Value(year.First.Add(-1))
@@ -92,14 +94,14 @@ func (p Plan) In(year Year) (Entry, bool) {
 	entry := Entry{Year: year, Before: before, After: p.Price - written}
 	entry.WrittenOff = entry.Before - entry.After
 	if !p.Left.IsZero() && !year.Last.Before(p.Left) {
-		entry.Left, entry.After = entry.After, 0
+		entry.DisposalValue, entry.After = entry.After, 0
 	}
 	return entry, true
 }
 
-// Years gives all fiscal years in which it is written off, and the one in which it left.
-func (p Plan) Years(begins int) []Entry {
-	if !p.Sound() {
+// Schedule returns the entries from the year of purchase to the year of disposal or, without a disposal, of full depreciation.
+func (p Plan) Years(startMonth int) []Entry {
+	if !p.IsValid() {
 		return nil
 	}
 	last := p.Bought.AddMonths(p.Months - 1)
@@ -107,8 +109,8 @@ func (p Plan) Years(begins int) []Entry {
 		last = p.Left
 	}
 	var entries []Entry
-	for year := YearOf(p.Bought, begins); !last.Before(year.First); year = year.Next() {
-		if entry, here := p.In(year); here {
+	for year := YearOf(p.Bought, startMonth); !last.Before(year.First); year = year.Next() {
+		if entry, owned := p.In(year); owned {
 			entries = append(entries, entry)
 		}
 	}

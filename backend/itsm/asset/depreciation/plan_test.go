@@ -22,7 +22,7 @@ func day(t *testing.T, text string) sla.Date {
 func TestElevenOfThirtySixMonths(t *testing.T) {
 	plan := depreciation.Plan{Price: 120000, Months: 36, Bought: day(t, "2026-02-10")}
 	end := day(t, "2026-12-31")
-	if written, value := plan.WrittenOff(end), plan.Value(end); written != 36667 || value != 83333 {
+	if written, value := plan.AccumulatedDepreciation(end), plan.Value(end); written != 36667 || value != 83333 {
 		t.Errorf("written off %d, value %d, want 366.67 and 833.33", written, value)
 	}
 }
@@ -32,7 +32,7 @@ func TestTheMonthsAddUpToThePrice(t *testing.T) {
 	amounts := map[int64]int{}
 	var before, sum int64
 	for month := range 40 {
-		written := plan.WrittenOff(plan.Bought.AddMonths(month))
+		written := plan.AccumulatedDepreciation(plan.Bought.AddMonths(month))
 		if written > before {
 			amounts[written-before]++
 		}
@@ -46,12 +46,12 @@ func TestTheMonthsAddUpToThePrice(t *testing.T) {
 
 func TestWhatIsSoldForLessThanItsValueIsALoss(t *testing.T) {
 	sold := day(t, "2026-12-17")
-	plan := depreciation.Plan{Price: 800000, Rest: 80000, Months: 48, Bought: day(t, "2024-07-15"), Left: sold}
+	plan := depreciation.Plan{Price: 800000, ResidualValue: 80000, Months: 48, Bought: day(t, "2024-07-15"), Left: sold}
 	if value := plan.Value(sold); value != 365000 || value-300000 != 65000 {
 		t.Errorf("it was worth %d, want 3650.00 and a loss of 650.00", value)
 	}
 	entry, here := plan.In(depreciation.YearOf(sold, 1))
-	if !here || entry.After != 0 || entry.Left != 365000 || entry.WrittenOff != 11*15000 {
+	if !here || entry.After != 0 || entry.DisposalValue != 365000 || entry.WrittenOff != 11*15000 {
 		t.Errorf("its last year is %+v", entry)
 	}
 	if _, here := plan.In(depreciation.YearOf(sold, 1).Next()); here {
@@ -79,20 +79,20 @@ func TestNothingIsReckonedFromHalfOfIt(t *testing.T) {
 		"no day":                      {Price: 100, Months: 3},
 		"no months":                   {Price: 100, Bought: bought},
 		"no price":                    {Months: 3, Bought: bought},
-		"worth more than it had cost": {Price: 100, Rest: 200, Months: 3, Bought: bought},
+		"worth more than it had cost": {Price: 100, ResidualValue: 200, Months: 3, Bought: bought},
 	} {
-		if plan.Sound() || plan.WrittenOff(bought) != 0 || len(plan.Years(1)) > 0 {
+		if plan.IsValid() || plan.AccumulatedDepreciation(bought) != 0 || len(plan.Years(1)) > 0 {
 			t.Errorf("%s: it is written off", name)
 		}
 	}
 }
 
-// Whatever the price and the beginning of the year, the years write off exactly what is to be written off, and no value ever rises.
+// For any price and fiscal year start, the yearly amounts add up to the depreciable amount and the book value never rises.
 func TestTheYearsAddUp(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		price := rapid.Int64Range(1, 10_000_000_00).Draw(t, "price")
 		plan := depreciation.Plan{
-			Price: price, Rest: rapid.Int64Range(0, price).Draw(t, "rest"), Months: rapid.IntRange(1, 120).Draw(t, "months"),
+			Price: price, ResidualValue: rapid.Int64Range(0, price).Draw(t, "rest"), Months: rapid.IntRange(1, 120).Draw(t, "months"),
 			Bought: sla.Date{Year: 2026, Month: 1, Day: 31}.AddMonths(rapid.IntRange(0, 30).Draw(t, "bought")),
 		}
 		var sum int64
@@ -104,8 +104,8 @@ func TestTheYearsAddUp(t *testing.T) {
 			}
 			value = entry.After
 		}
-		if sum != price-plan.Rest {
-			t.Fatalf("%d of %d were written off", sum, price-plan.Rest)
+		if sum != price-plan.ResidualValue {
+			t.Fatalf("%d of %d were written off", sum, price-plan.ResidualValue)
 		}
 	})
 }

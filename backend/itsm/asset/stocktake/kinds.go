@@ -1,4 +1,4 @@
-// Package stocktake defines stock-takes: somebody goes through a place and notes which devices are there.
+// Package stocktake defines stock-takes, in which people walk through a location and record the devices that they find.
 package stocktake
 
 import (
@@ -7,23 +7,24 @@ import (
 	"holdfast/backend/engine/workflow"
 )
 
-// Round is the name of the kind: one person's way through a place. Two people at one place have a round each, so that neither needs the other's laptop, and what
-// they saw is one list; see Together. Which devices a round saw is kept by the devices: there it merges as a set, however many there are.
+// Round is the record kind: one person's pass through a location. Two people at one location each have their own round, so they can
+// work offline, and RelatedRounds combines them. Each device stores the rounds that found it, which merges as a set regardless of the
+// number of devices.
 const Round = "stocktake"
 
-// Names of the fields that rules and lists refer to. Whoever made a round is the one who takes stock.
+// Field names. The creator of a round is the person who takes stock.
 const (
 	FieldPlace   = "location"
-	FieldUnknown = "unknown_codes" // what was scanned and is on no device that is known
+	FieldUnknown = "unknown_codes" // scanned codes that match no known device
 )
 
 // States of a round.
 const (
-	GoingOn  = "going_on"
-	Finished = "finished"
+	InProgress = "going_on"
+	Finished   = "finished"
 )
 
-// Kinds gives the definitions of this area.
+// Kinds returns the record kinds of this package.
 func Kinds() []record.Kind {
 	return []record.Kind{trait.Compose(record.Kind{
 		Name: Round, Label: "Stock-take", Title: FieldPlace, Like: "ticket",
@@ -34,17 +35,17 @@ func Kinds() []record.Kind {
 	}, trait.Staged)}
 }
 
-// Lifecycles gives the states of a round and the steps between them.
+// Workflows returns the workflow of a round.
 func Lifecycles() []workflow.Definition {
 	return []workflow.Definition{{
 		Kind: Round,
 		States: []workflow.State{
-			{Key: GoingOn, Label: "Going on", Phase: workflow.Open, Initial: true, Required: []string{FieldPlace}},
+			{Key: InProgress, Label: "Going on", Phase: workflow.Open, Initial: true, Required: []string{FieldPlace}},
 			{Key: Finished, Label: "Finished", Phase: workflow.Closed},
 		},
 		Transitions: []workflow.Transition{
-			{From: GoingOn, To: Finished, Label: "Finish"},
-			{From: Finished, To: GoingOn, Label: "Go on"},
+			{From: InProgress, To: Finished, Label: "Finish"},
+			{From: Finished, To: InProgress, Label: "Go on"},
 		},
 	}}
 }

@@ -28,7 +28,7 @@ func TestARoomLiesInItsBuilding(t *testing.T) {
 	}
 }
 
-// Two people who begin apart take one stock; the one of last year is another.
+// Rounds that two people start independently form one stock-take; last year's round does not belong to it.
 func TestRoundsAtOnePlaceInOneWeekAreOneStockTake(t *testing.T) {
 	day := func(n int) time.Time { return time.Date(2026, 12, n, 9, 0, 0, 0, time.UTC) }
 	id := func(n byte) record.ID { return record.ID{15: n} }

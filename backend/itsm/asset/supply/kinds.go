@@ -1,4 +1,5 @@
-// Package supply defines what a store keeps by the piece, and the sheets on which people confirm that they got devices or gave them back.
+// Package supply defines consumables that are stocked by quantity, and the receipts with which people confirm that they received or
+// returned devices.
 package supply
 
 import (
@@ -6,16 +7,16 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// The names of the kinds.
+// Record kinds.
 const (
-	Supply  = "supply"  // cables, toner, batteries: counted, not told apart
-	Receipt = "receipt" // of devices, with the signature of whoever got them or gave them back
+	Supply  = "supply"  // cables, toner, batteries: counted, not tracked individually
+	Receipt = "receipt" // lists devices, with the signature of the person who received or returned them
 )
 
-// Names of the fields that rules and lists refer to.
+// Field names.
 const (
 	FieldStore     = "location"
-	FieldQuantity  = "quantity" // a counter, so what two people take apart adds up
+	FieldQuantity  = "quantity" // a counter, so that concurrent withdrawals add up
 	FieldMinimum   = "minimum"
 	FieldPerson    = "person"
 	FieldDevices   = "devices"
@@ -29,7 +30,7 @@ const (
 	Back = "back"
 )
 
-// Kinds gives the definitions of this area.
+// Kinds returns the record kinds of this package.
 func Kinds() []record.Kind {
 	register := record.RuleRegister
 	return []record.Kind{
@@ -60,5 +61,5 @@ func Kinds() []record.Kind {
 	}
 }
 
-// Low reports whether it is time to order: the minimum is reached. Without a minimum nothing runs low.
+// NeedsReorder reports whether the stock has fallen to its minimum. It is false if no minimum is set.
 func Low(quantity, minimum int64) bool { return minimum > 0 && quantity <= minimum }

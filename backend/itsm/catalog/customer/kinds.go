@@ -9,13 +9,13 @@ import (
 	"holdfast/backend/itsm/catalog"
 )
 
-// The names of the kinds.
+// Record kinds.
 const (
 	Customer = "customer"
 	Review   = "service_review"
 )
 
-// Their fields.
+// Field names.
 const (
 	FieldServices = "services"
 	FieldContacts = "customer_contacts"
@@ -24,7 +24,7 @@ const (
 	FieldMinutes  = "review_minutes"
 )
 
-// Kinds gives the definitions of this area.
+// Kinds returns the record kinds of this package.
 func Kinds() []record.Kind {
 	return []record.Kind{
 		trait.Compose(record.Kind{Name: Customer, Label: "Customer", Shared: true, Title: trait.FieldTitle,
@@ -44,7 +44,7 @@ func Kinds() []record.Kind {
 	}
 }
 
-// Lifecycles gives that of a review, which is not held without minutes.
+// Workflows returns the workflow of a service review. A review needs minutes before it counts as held.
 func Lifecycles() []workflow.Definition {
 	return []workflow.Definition{{
 		Kind: Review,

@@ -19,39 +19,39 @@ type Membership struct {
 	Groups   []string    // departments and mail domains
 }
 
-// Affiliation is what ties a person to a customer's groups.
+// Affiliation holds the attributes by which a person is matched to a customer's groups.
 type Affiliation struct {
 	ID                record.ID
 	Department, Email string
 }
 
-// CustomersOf is Assign for customers and people as they are now.
+// CustomersOf calls Assign with the current values of customer and person records.
 func CustomersOf(customers, persons []*record.State) map[string]string {
 	memberships, affiliations := make([]Membership, len(customers)), make([]Affiliation, len(persons))
-	for i, one := range customers {
-		memberships[i] = Membership{ID: one.ID, People: one.Refs(identity.FieldMembers, FieldContacts), Groups: one.Texts(FieldGroups)}
+	for i, state := range customers {
+		memberships[i] = Membership{ID: state.ID, People: state.Refs(identity.FieldMembers, FieldContacts), Groups: state.Texts(FieldGroups)}
 	}
-	for i, one := range persons {
-		affiliations[i] = Affiliation{ID: one.ID, Department: one.Text(identity.FieldDepartment), Email: one.Text(identity.FieldEmail)}
+	for i, state := range persons {
+		affiliations[i] = Affiliation{ID: state.ID, Department: state.Text(identity.FieldDepartment), Email: state.Text(identity.FieldEmail)}
 	}
 	return Assign(memberships, affiliations)
 }
 
-// Assign returns each person's customer, both by id: the first that names them, or else their department or their mail domain.
-// A customer is its own.
+// Assign maps person ids to customer ids. A person belongs to the first customer that lists them, or else their department, or else
+// their mail domain. Each customer's id maps to itself.
 func Assign(customers []Membership, persons []Affiliation) map[string]string {
-	of, groups := map[string]string{}, map[string]string{}
+	customerOf, groups := map[string]string{}, map[string]string{}
 	for _, customer := range slices.Backward(customers) {
 		for _, group := range customer.Groups {
 			groups[mail.Domain(group)] = customer.ID.String()
 		}
 		for _, person := range append(slices.Clip(customer.People), customer.ID) {
-			of[person.String()] = customer.ID.String()
+			customerOf[person.String()] = customer.ID.String()
 		}
 	}
 	for _, person := range persons {
 		id := person.ID.String()
-		of[id] = cmp.Or(of[id], groups[strings.ToLower(person.Department)], groups[mail.Domain(person.Email)])
+		customerOf[id] = cmp.Or(customerOf[id], groups[strings.ToLower(person.Department)], groups[mail.Domain(person.Email)])
 	}
-	return of
+	return customerOf
 }

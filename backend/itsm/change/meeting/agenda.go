@@ -9,15 +9,15 @@ import (
 	"holdfast/backend/itsm/change"
 )
 
-// Why a change is on an agenda.
+// Sections of an agenda.
 const (
 	ToDecide    = "decide"
 	ToReview    = "review"
 	PreApproved = "preapproved"
-	Discussed   = "discussed" // somebody put it there, or something was said of it
+	Discussed   = "discussed" // the change was added manually or has minutes
 )
 
-// Topic is a change as far as it matters to an agenda.
+// Topic is the part of a change that decides its place on an agenda.
 type Topic struct {
 	Type, State, CloseCode string
 	Risk                   change.Risk
@@ -25,7 +25,7 @@ type Topic struct {
 	OnHold                 bool
 }
 
-// TopicOf reads the record of a change.
+// TopicOf returns the topic for a change record.
 func TopicOf(state *record.State) *Topic {
 	return &Topic{
 		Type: state.Shown(change.FieldType).AsText(), State: state.Shown(trait.FieldStatus).AsText(), CloseCode: state.Shown(change.FieldCloseCode).AsText(),
@@ -33,15 +33,16 @@ func TopicOf(state *record.State) *Topic {
 	}
 }
 
-// PartFor gives in which part of a meeting's agenda a change stands; "": in none. linked says that the two are linked, which no filter undoes.
-func PartFor(held *record.State, topic *Topic, linked bool) string {
-	state := held.Shown(trait.FieldStatus).AsText()
-	services := held.Fields[FieldServices].Elements
+// AgendaSection returns the section of a meeting's agenda in which a change belongs, or "" if it is not on the agenda. linked is true
+// if the change is linked to the meeting, which overrides the meeting's filters.
+func PartFor(meeting *record.State, topic *Topic, linked bool) string {
+	state := meeting.Shown(trait.FieldStatus).AsText()
+	services := meeting.Fields[FieldServices].Elements
 	concerned := len(services) == 0 || slices.ContainsFunc(services, func(e record.Element) bool { return slices.Contains(topic.Services, e.Value.AsRef()) })
-	slight := topic.Type != change.Emergency && topic.Risk.Below(change.Risk(held.Shown(FieldLeastRisk).AsText()))
+	belowMinRisk := topic.Type != change.Emergency && topic.Risk.Below(change.Risk(meeting.Shown(FieldMinRisk).AsText()))
 	switch {
 	case state == Held, state == Cancelled, topic.OnHold, !concerned && !linked:
-	case topic.State == change.Authorize && (!slight || linked):
+	case topic.State == change.Authorize && (!belowMinRisk || linked):
 		return ToDecide
 	case topic.State == change.Review && (topic.Type == change.Emergency || topic.CloseCode != change.Successful):
 		return ToReview
@@ -54,24 +55,24 @@ func PartFor(held *record.State, topic *Topic, linked bool) string {
 	return ""
 }
 
-// Names in the map of a minute, and of an entry of the attendance.
+// Keys in the maps of minutes and attendance entries.
 const (
 	itemAbout = "about"
 	itemChair = "chair"
 )
 
-// Minute gives the note of a meeting that says something of a change. It begins with its number, for search and paper.
+// Minute returns a meeting note about a change. The text starts with the change's number, for search and PDF export.
 func Minute(about record.ID, number, text string) record.Value {
 	return record.Named(map[string]record.Value{itemAbout: record.Ref(about), trait.ItemText: record.Text(number + ": " + text)})
 }
 
-// Minutes gives what a meeting noted of a change, oldest first.
-func Minutes(held *record.State, about record.ID) []string {
+// Minutes returns a meeting's notes about a change, oldest first, without retracted ones.
+func Minutes(meeting *record.State, about record.ID) []string {
 	minutes := []string{}
-	notes := held.Fields[trait.FieldNotes].Items
-	takenBack := trait.TakenBack(notes)
+	notes := meeting.Fields[trait.FieldNotes].Items
+	retracted := trait.TakenBack(notes)
 	for _, note := range notes {
-		if named := note.Value.AsNamed(); named[itemAbout].AsRef() == about && !takenBack[note.ID] {
+		if named := note.Value.AsNamed(); named[itemAbout].AsRef() == about && !retracted[note.ID] {
 			_, text, _ := strings.Cut(named[trait.ItemText].AsText(), ": ")
 			minutes = append(minutes, text)
 		}
@@ -79,15 +80,16 @@ func Minutes(held *record.State, about record.ID) []string {
 	return minutes
 }
 
-// Attending gives the entry by which a member lets a chair note their answers; by the zero id they leave.
+// AttendanceEntry returns the entry with which a member joins and authorises the chair to record their votes. With the zero id the
+// member leaves.
 func Attending(chair record.ID) record.Value {
 	return record.Named(map[string]record.Value{itemChair: record.Ref(chair)})
 }
 
-// Present gives who is in a meeting under a chair, in the order in which they came.
-func Present(held *record.State, chair record.ID) []record.ID {
+// Attendees returns the members who attend a meeting under the given chair, in order of arrival.
+func Present(meeting *record.State, chair record.ID) []record.ID {
 	var present []record.ID
-	for _, item := range held.Fields[FieldAttendance].Items {
+	for _, item := range meeting.Fields[FieldAttendance].Items {
 		present = slices.DeleteFunc(present, func(member record.ID) bool { return member == item.Author })
 		if chair != (record.ID{}) && item.Value.AsNamed()[itemChair].AsRef() == chair {
 			present = append(present, item.Author)
@@ -96,10 +98,10 @@ func Present(held *record.State, chair record.ID) []record.ID {
 	return present
 }
 
-// ChairedBy gives for whom a person speaks: nobody but in session.
-func ChairedBy(held *record.State, chair record.ID) []record.ID {
-	if held.Kind != Meeting || held.Shown(trait.FieldStatus).AsText() != InSession {
+// RepresentedBy returns the members for whom a chair may record votes. It is nil unless the meeting is in session.
+func ChairedBy(meeting *record.State, chair record.ID) []record.ID {
+	if meeting.Kind != Meeting || meeting.Shown(trait.FieldStatus).AsText() != InSession {
 		return nil
 	}
-	return Present(held, chair)
+	return Present(meeting, chair)
 }

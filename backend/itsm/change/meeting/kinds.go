@@ -1,4 +1,4 @@
-// Package meeting defines the meetings of the change advisory board: what is on the agenda, who is there, and what is said of each change.
+// Package meeting defines meetings of the change advisory board (CAB): their agenda, attendance and minutes.
 package meeting
 
 import (
@@ -8,15 +8,15 @@ import (
 	"holdfast/backend/itsm/change"
 )
 
-// Meeting is the name of the kind.
+// Meeting is the record kind.
 const Meeting = "meeting"
 
-// Names of its fields beside those of its traits.
+// Field names, in addition to those of the traits.
 const (
 	FieldChair      = "chair"
-	FieldLeastRisk  = "least_risk"      // the agenda leaves out changes of a lower one
-	FieldServices   = "agenda_services" // and those of other services, where some are named
-	FieldAttendance = "attendance"      // each says for themselves that they are there
+	FieldMinRisk    = "least_risk"      // the agenda omits changes with a lower risk
+	FieldServices   = "agenda_services" // if set, the agenda omits changes to other services
+	FieldAttendance = "attendance"      // each member records their own attendance
 )
 
 // States of a meeting.
@@ -27,7 +27,7 @@ const (
 	Cancelled = "cancelled"
 )
 
-// Kinds gives the definitions of this area.
+// Kinds returns the record kinds of this package.
 func Kinds() []record.Kind {
 	register := record.RuleRegister
 	return []record.Kind{trait.Compose(record.Kind{
@@ -35,14 +35,14 @@ func Kinds() []record.Kind {
 		Fields: []record.Definition{
 			{Name: trait.FieldStart, Label: "Start", Rule: register, Type: record.TypeInstant},
 			{Name: FieldChair, Label: "Chair", Rule: register, Type: record.TypeRef, Target: "person", Facet: true},
-			{Name: FieldLeastRisk, Label: "From this risk on", Rule: register, Type: record.TypeChoice, Choices: change.Risks()},
+			{Name: FieldMinRisk, Label: "From this risk on", Rule: register, Type: record.TypeChoice, Choices: change.Risks()},
 			{Name: FieldServices, Label: "Only these services", Rule: record.RuleSet, Type: record.TypeRef, Target: "service"},
 			{Name: FieldAttendance, Label: "Attendance", Rule: record.RuleList, Type: record.TypeEntry},
 		},
 	}, trait.Numbered, trait.Titled, trait.Staged, trait.Discussed, trait.Linked)}
 }
 
-// Lifecycles gives the states of a meeting and the steps between them.
+// Workflows returns the workflow of a CAB meeting.
 func Lifecycles() []workflow.Definition {
 	return []workflow.Definition{{
 		Kind: Meeting,

@@ -1,4 +1,4 @@
-// Package release defines releases: changes that go out together, once what has to be checked is checked.
+// Package release defines releases: changes that are deployed together once their mandatory tasks are done.
 package release
 
 import (
@@ -9,14 +9,14 @@ import (
 	"holdfast/backend/service/approval"
 )
 
-// Release is the name of the kind.
+// Release is the record kind.
 const Release = "release"
 
-// Names of the fields that rules, lists and scripts refer to, beside those of its traits.
+// Field names, in addition to those of the traits.
 const (
-	FieldChanges = "changes"       // what goes out with it
-	FieldFixes   = "fixes"         // the problems that it does away with
-	FieldNotes   = "release_notes" // what people are told of it
+	FieldChanges = "changes"       // the changes in the release
+	FieldFixes   = "fixes"         // the problems that the release fixes
+	FieldNotes   = "release_notes" // the release notes for users
 )
 
 // States of a release.
@@ -32,7 +32,7 @@ const (
 	Cancelled = "cancelled"
 )
 
-// Kinds gives the definitions of this area.
+// Kinds returns the record kinds of this package.
 func Kinds() []record.Kind {
 	register, set := record.RuleRegister, record.RuleSet
 	text := func(name, label string) record.Definition {
@@ -57,9 +57,9 @@ func Kinds() []record.Kind {
 		trait.FieldTitle, trait.FieldDescription, change.FieldPlan, change.FieldBackoutPlan)}
 }
 
-// Lifecycles gives the states of a release and the steps between them. It is not deployed while something compulsory is open.
+// Workflows returns the workflow of a release. It cannot be deployed while a mandatory task is open.
 func Lifecycles() []workflow.Definition {
-	judges := change.Judges()
+	approvers := change.Judges()
 	return []workflow.Definition{{
 		Kind: Release,
 		States: []workflow.State{
@@ -82,8 +82,8 @@ func Lifecycles() []workflow.Definition {
 			{From: Test, To: Approve, Label: "Ask for approval"},
 			{From: Test, To: Build, Label: "Back to building"},
 			{From: Test, To: Cancelled, Label: "Cancel"},
-			{From: Approve, To: Ready, Label: "Approve", Roles: judges},
-			{From: Approve, To: Plan, Label: "Reject", Roles: judges},
+			{From: Approve, To: Ready, Label: "Approve", Roles: approvers},
+			{From: Approve, To: Plan, Label: "Reject", Roles: approvers},
 			{From: Approve, To: Cancelled, Label: "Cancel"},
 			{From: Ready, To: Deploy, Label: "Roll out"},
 			{From: Ready, To: Plan, Label: "Plan anew"},
@@ -94,7 +94,7 @@ func Lifecycles() []workflow.Definition {
 	}}
 }
 
-// UsualApproval says who decides on releases where the configuration does not.
+// DefaultApproval returns the approval policy that applies if none is configured: one change manager and all service owners.
 func UsualApproval() *approval.Policy {
 	return &approval.Policy{Groups: []approval.Asked{
 		{Label: "Change management", Role: change.Managers, Quorum: approval.Any},

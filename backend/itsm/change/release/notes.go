@@ -2,21 +2,21 @@ package release
 
 import "strings"
 
-// Content is what a release brings.
+// Content lists what a release contains.
 type Content struct {
 	Changes []Item
 	Fixes   []Item // problems
-	Outage  []Item // those changes during which people notice it
+	Outage  []Item // the changes that cause an outage
 }
 
 // Item is a record that a release contains.
 type Item struct{ Number, Title, Reason string }
 
-// Headings are the words between which the parts of notes stand, in the language of whoever reads them.
+// Headings are the section headings of release notes, in the reader's language.
 type Headings struct{ New, Solved, Outage string }
 
-// Notes drafts what people are told of a release, in Markdown, from what it contains. Somebody goes over it before it is sent.
-func Notes(content Content, words Headings) string {
+// DraftNotes returns release notes in Markdown, for a person to review before they are sent.
+func Notes(content Content, headings Headings) string {
 	var parts []string
 	add := func(heading string, items []Item) {
 		if len(items) == 0 {
@@ -36,13 +36,13 @@ func Notes(content Content, words Headings) string {
 		}
 		parts = append(parts, strings.Join(lines, "\n"))
 	}
-	add(words.New, content.Changes)
-	add(words.Solved, content.Fixes)
-	add(words.Outage, content.Outage)
+	add(headings.New, content.Changes)
+	add(headings.Solved, content.Fixes)
+	add(headings.Outage, content.Outage)
 	return strings.Join(parts, "\n\n")
 }
 
-// firstLine gives the first line of a text that says something.
+// firstLine returns the first non-empty line of a text, without leading heading and list markers.
 func firstLine(text string) string {
 	for line := range strings.Lines(text) {
 		if line = strings.TrimSpace(strings.TrimLeft(line, "#-* ")); line != "" {

@@ -1,4 +1,4 @@
-// Package licence defines the licences that an organisation owns, and sets them against what is used.
+// Package licence defines software licences and computes the licence position by comparing them with usage.
 package licence
 
 import (
@@ -6,20 +6,20 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// Licence is the name of the kind: seats that were bought together.
+// Licence is the record kind: a number of seats that were bought together.
 const Licence = "licence"
 
-// Names of the fields that rules, lists and imports refer to, beside those of its traits.
+// Field names, in addition to those of the traits.
 const (
-	FieldProgram      = "program" // as devices name it; a star at the end stands for anything that follows
+	FieldProgram      = "program" // the name that devices report; a trailing * matches any suffix
 	FieldEdition      = "edition"
 	FieldVersion      = "version"
 	FieldVersionRule  = "version_rule"
 	FieldMetric       = "metric"
 	FieldSeats        = "seats"
-	FieldUsers        = "users" // who uses it by name, whatever is installed
+	FieldUsers        = "users" // named users, regardless of installations
 	FieldValidFrom    = "valid_from"
-	FieldValidUntil   = "valid_until" // the last day on which it counts
+	FieldValidUntil   = "valid_until" // the last valid day
 	FieldSupplier     = "supplier"
 	FieldPrice        = "price"
 	FieldOrderNumber  = "order_number"
@@ -28,14 +28,14 @@ const (
 	FieldPerServer    = "cores_of_server"
 )
 
-// What seats are counted by. Records hold these keys, so they are only ever added.
+// Licence metrics. The values are stored in records and must not change.
 const (
 	PerDevice = "device"
 	PerPerson = "person"
 	PerCore   = "core"
 )
 
-// Kinds gives the definitions of this area.
+// Kinds returns the record kinds of this package.
 func Kinds() []record.Kind {
 	register := record.RuleRegister
 	forCores := []record.Condition{{Field: FieldMetric, Values: []string{PerCore}}}

@@ -10,46 +10,46 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// MetricOf gives what the seats of a licence are counted by.
+// MetricOf returns the metric by which a licence's seats are counted. The default is PerDevice.
 func MetricOf(state *record.State) string {
 	return cmp.Or(state.Shown(FieldMetric).AsText(), PerDevice)
 }
 
-// PoolOf tells the licences that are counted together: those for the same program, by the same measure.
+// PoolKey returns a key that is equal for licences that are counted together: those for the same program and metric.
 func PoolOf(state *record.State) string {
 	return MetricOf(state) + " " + strings.ToLower(strings.TrimSpace(state.Shown(FieldProgram).AsText()))
 }
 
-// seatsMax bounds what somebody types as a number of seats.
-const seatsMax = 1_000_000
+// maxSeats limits an entered number of seats.
+const maxSeats = 1_000_000
 
-// OwnedIn reads the seats that a licence grants, and when and for which versions they are valid.
+// EntitlementOf reads the seats that a licence grants, and when and for which versions they are valid.
 func OwnedIn(state *record.State, zone *time.Location) Owned {
 	return Owned{
-		Seats: int(min(max(state.Shown(FieldSeats).AsInteger(), 0), seatsMax)), Edition: strings.TrimSpace(state.Shown(FieldEdition).AsText()),
+		Seats: int(min(max(state.Shown(FieldSeats).AsInteger(), 0), maxSeats)), Edition: strings.TrimSpace(state.Shown(FieldEdition).AsText()),
 		Version: state.Shown(FieldVersion).AsText(), Rule: VersionRule(state.Shown(FieldVersionRule).AsText()),
 		From: sla.FieldDate(state, FieldValidFrom, zone), Until: sla.FieldDate(state, FieldValidUntil, zone),
 	}
 }
 
-// CoresOf gives how the maker of a program counts cores: as the first licence says that says anything.
-func CoresOf(pool []*record.State) Cores {
-	rule := Cores{}
-	for _, one := range pool {
-		figure := func(field string) int { return int(min(max(one.Shown(field).AsInteger(), 0), seatsMax)) }
-		if rule == (Cores{}) {
-			rule = Cores{Pack: figure(FieldPack), PerProcessor: figure(FieldPerProcessor), PerServer: figure(FieldPerServer)}
+// CoreRuleOf returns the core counting rule of the first licence in a pool that defines one.
+func CoresOf(pool []*record.State) CoreRule {
+	rule := CoreRule{}
+	for _, candidate := range pool {
+		number := func(field string) int { return int(min(max(candidate.Shown(field).AsInteger(), 0), maxSeats)) }
+		if rule == (CoreRule{}) {
+			rule = CoreRule{Pack: number(FieldPack), PerProcessor: number(FieldPerProcessor), PerServer: number(FieldPerServer)}
 		}
 	}
 	return rule
 }
 
-// NewestInstalled gives the newest version of a program that a device has.
+// NewestInstalled returns the newest installed version of a program, or the zero value if it is not installed.
 func NewestInstalled(program string, installed []asset.Program) asset.Program {
 	var newest asset.Program
-	for _, one := range installed {
-		if Fits(program, one.Name) && (newest.Name == "" || Newer(one.Version, newest.Version)) {
-			newest = one
+	for _, candidate := range installed {
+		if Fits(program, candidate.Name) && (newest.Name == "" || Newer(candidate.Version, newest.Version)) {
+			newest = candidate
 		}
 	}
 	return newest

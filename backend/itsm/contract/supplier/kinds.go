@@ -1,4 +1,4 @@
-// Package supplier defines those from whom an organisation buys, and how well they keep what they agreed to. It is pure.
+// Package supplier defines the suppliers from which an organisation buys.
 package supplier
 
 import (
@@ -6,20 +6,20 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// Supplier is the name of the kind. The whole organisation has one list of them.
+// Supplier is the record kind. All sites share one list of suppliers.
 const Supplier = "supplier"
 
-// Names of the fields that rules, lists and imports refer to, beside those of its traits.
+// Field names, in addition to those of the traits.
 const (
-	FieldTeam     = trait.FieldTeam // that stands for it on tickets, and whose agreements with service levels are its targets
+	FieldTeam     = trait.FieldTeam // the team that represents the supplier on tickets; its agreements are the supplier's SLA targets
 	FieldContacts = "contacts"
-	FieldCustomer = "customer_number" // ours, there
+	FieldCustomer = "customer_number" // our customer number with the supplier
 	FieldPhone    = "phone"
 	FieldEmail    = "email"
 	FieldWebsite  = "website"
 )
 
-// Kinds gives the definitions of this area.
+// Kinds returns the record kinds of this package.
 func Kinds() []record.Kind {
 	register := record.RuleRegister
 	return []record.Kind{trait.Compose(record.Kind{

@@ -7,7 +7,7 @@ import (
 	"holdfast/backend/engine/workflow"
 )
 
-// Note is the name of the kind. Its team is who it is for, its assignee who has taken over.
+// Note is the record kind. Its team is the recipient, and its assignee is the person who took over.
 const Note = "handover"
 
 // States of a note.
@@ -16,14 +16,14 @@ const (
 	Taken   = "taken"
 )
 
-// Kinds gives the definitions of this area.
+// Kinds returns the record kinds of this package.
 func Kinds() []record.Kind {
 	return []record.Kind{trait.Compose(record.Kind{
 		Name: Note, Label: "Hand-over note", Title: trait.FieldTitle, Like: "ticket",
 	}, trait.Titled, trait.Staged, trait.Staffed)}
 }
 
-// Lifecycles gives the states of a note and the steps between them.
+// Workflows returns the workflow of a handover note.
 func Lifecycles() []workflow.Definition {
 	return []workflow.Definition{{
 		Kind: Note,

@@ -1,5 +1,5 @@
-// Package tickettest makes tickets as people write them, for benchmarks and tests of size: a description of some 70 words, two notes on average, about a
-// kilobyte of text. The n-th ticket is always the same, whoever asks for it.
+// Package tickettest generates realistic tickets for benchmarks and scale tests: a description of about 70 words and two notes on
+// average, about a kilobyte of text in all. The n-th ticket is always the same.
 package tickettest
 
 import (
@@ -15,7 +15,7 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// Ticket is one ticket with what was written on it.
+// Ticket is a generated ticket with its notes.
 type Ticket struct {
 	ID                                record.ID
 	Title, Description                string
@@ -34,28 +34,28 @@ type Note struct {
 	At   time.Time
 }
 
-// newest is when the newest tickets were made; they spread over the year before.
+// newest is the latest creation time. Tickets are spread over the year before it.
 var newest = time.Date(2026, 6, 1, 8, 0, 0, 0, time.UTC)
 
-// seed tells these tickets from what else is drawn by numbers.
+// seed separates this random sequence from others that are seeded by an index.
 const seed = 0x5eed
 
-// maker draws what one ticket is made of.
-type maker struct {
+// generator draws the random content of one ticket.
+type generator struct {
 	*rand.Rand
-	words []any // for the sentences, in their order
+	words []any // the arguments of the sentence templates
 }
 
-func (m *maker) one(of []string) string { return of[m.IntN(len(of))] }
+func (m *generator) pick(of []string) string { return of[m.IntN(len(of))] }
 
-func (m *maker) say(sentence string) string {
+func (m *generator) fillTemplate(sentence string) string {
 	text := fmt.Sprintf(sentence, m.words...)
-	said, _, _ := strings.Cut(text, "%!(EXTRA") // what a sentence does not use
-	return said
+	filled, _, _ := strings.Cut(text, "%!(EXTRA") // drops fmt's complaint about unused arguments
+	return filled
 }
 
-// id gives ids that rise with the time at which they were made, as those of people's tickets do.
-func (m *maker) id(at time.Time) record.ID {
+// id returns a UUIDv7 for the given time, so that ids sort by creation time as real ones do.
+func (m *generator) id(at time.Time) record.ID {
 	var id record.ID
 	binary.BigEndian.PutUint64(id[:8], uint64(at.UnixMilli())<<16|uint64(m.IntN(1<<12)))
 	binary.BigEndian.PutUint64(id[8:], m.Uint64())
@@ -64,39 +64,39 @@ func (m *maker) id(at time.Time) record.ID {
 	return id
 }
 
-// Make gives the n-th ticket, from 0.
+// Make returns the n-th ticket, counting from 0.
 func Make(n int) Ticket {
-	m := &maker{Rand: rand.New(rand.NewPCG(seed, uint64(n)))}
-	thing, fault, beginning := m.one(things), m.one(faults), m.one(beginnings)
-	site, service := m.one(sites), m.one(services)
+	m := &generator{Rand: rand.New(rand.NewPCG(seed, uint64(n)))}
+	thing, fault, beginning := m.pick(faultyItems), m.pick(faults), m.pick(onsets)
+	site, service := m.pick(sites), m.pick(services)
 	host := fmt.Sprintf("%s-%05d", strings.ToLower(site[:3]), m.IntN(20_000))
 	m.words = []any{thing, fault, beginning, 2 + m.IntN(90), host, fmt.Sprintf("0x%08X", 0x80070000+m.IntN(4096)), site, service, m.IntN(5000)}
 	t := Ticket{
 		Title:  strings.ToUpper(service[:1]) + service[1:] + ": " + thing + " " + fault + " " + beginning,
-		Status: m.one(states), Category: m.one(categories), Channel: "phone", Location: "Building " + fmt.Sprint(1+m.IntN(12)), Site: site,
+		Status: m.pick(states), Category: m.pick(categories), Channel: "phone", Location: "Building " + fmt.Sprint(1+m.IntN(12)), Site: site,
 		Created: newest.Add(-time.Duration(m.IntN(365*24*3600)) * time.Second),
 	}
 	impact, urgency := 1+m.IntN(3), 1+m.IntN(3)
 	t.Impact, t.Urgency, t.Priority = fmt.Sprint(impact), fmt.Sprint(urgency), fmt.Sprint(impact+urgency-1)
 	t.ID = m.id(t.Created)
-	said := make([]string, 0, 6)
-	for _, k := range m.Perm(len(sentences))[:4+m.IntN(3)] {
-		said = append(said, m.say(sentences[k]))
+	filled := make([]string, 0, 6)
+	for _, k := range m.Perm(len(descriptionTemplates))[:4+m.IntN(3)] {
+		filled = append(filled, m.fillTemplate(descriptionTemplates[k]))
 	}
-	t.Description = strings.Join(said, " ")
+	t.Description = strings.Join(filled, " ")
 	for range m.IntN(4) {
-		t.Tags = append(t.Tags, m.one(tags))
+		t.Tags = append(t.Tags, m.pick(tags))
 	}
 	at := t.Created
 	for range m.IntN(5) {
 		at = at.Add(time.Minute + time.Duration(m.IntN(12*3600))*time.Second)
-		t.Notes = append(t.Notes, Note{ID: m.id(at), Text: m.say(m.one(remarks)), At: at})
+		t.Notes = append(t.Notes, Note{ID: m.id(at), Text: m.fillTemplate(m.pick(noteTemplates)), At: at})
 	}
 	return t
 }
 
-// Draft gives the edit that brings the ticket in as an incident of a space, as an import of finished tickets does: each part was done by author at its own
-// time.
+// Draft returns the edit that imports the ticket as an incident into a space. As in a real import, each mutation is attributed to
+// author at its original time.
 func (t *Ticket) Draft(space record.Space, author record.ID) record.Draft {
 	created := clock.At(t.Created)
 	draft := record.Draft{Space: space, Author: author, Action: "import"}
@@ -124,7 +124,7 @@ func (t *Ticket) Draft(space record.Space, author record.ID) record.Draft {
 	return draft
 }
 
-// Drafts gives the edits of count tickets from the from-th on.
+// Drafts returns the import edits of count tickets, starting at index from.
 func Drafts(from, count int, space record.Space, author record.ID) []record.Draft {
 	drafts := make([]record.Draft, count)
 	for i := range drafts {

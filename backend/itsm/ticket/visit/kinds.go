@@ -1,4 +1,4 @@
-// Package visit defines visits: the way of one technician to a job, the work there, and the parts that it took.
+// Package visit defines field service visits: one technician's travel to a job, the work on site and the parts used.
 package visit
 
 import (
@@ -6,25 +6,25 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// Visit is the name of the kind. Each technician has visits of their own, so what two do at one place is added up and never in each other's way.
+// Visit is the record kind. Each technician has their own visits, so the work of two people on one job adds up and never conflicts.
 const Visit = "visit"
 
-// Names of the fields that rules, lists and reports refer to.
+// Field names.
 const (
 	FieldTitle      = trait.FieldTitle
-	FieldFor        = "visit_for" // the ticket, task or other record that it is about
+	FieldFor        = "visit_for" // the ticket, task or other record that the visit is for
 	FieldTechnician = "technician"
-	FieldSetOff     = "set_off_at"
+	FieldDeparted   = "set_off_at"
 	FieldArrived    = "arrived_at"
 	FieldLeft       = "left_at"
 	FieldTravel     = "travel_minutes"
 	FieldWork       = "work_minutes"
-	FieldDone       = "work_done"  // what was done, in the technician's words
+	FieldDone       = "work_done"  // the technician's description of the work
 	FieldParts      = "parts"      // see Part
-	FieldFromStock  = "from_stock" // the supplies that some of them were taken from
+	FieldFromStock  = "from_stock" // the supplies from which parts were taken
 )
 
-// Kinds gives the definitions of this area.
+// Kinds returns the record kinds of this package.
 func Kinds() []record.Kind {
 	register := record.RuleRegister
 	return []record.Kind{trait.Compose(record.Kind{
@@ -33,7 +33,7 @@ func Kinds() []record.Kind {
 			{Name: FieldTitle, Label: "Title", Rule: register, Type: record.TypeText, Required: true, Searchable: true},
 			{Name: FieldFor, Label: "Visit for", Rule: register, Type: record.TypeRef, Filter: true},
 			{Name: FieldTechnician, Label: "Technician", Rule: register, Type: record.TypeRef, Target: "person", Facet: true},
-			{Name: FieldSetOff, Label: "Set off at", Rule: register, Type: record.TypeInstant},
+			{Name: FieldDeparted, Label: "Set off at", Rule: register, Type: record.TypeInstant},
 			{Name: FieldArrived, Label: "Arrived at", Rule: register, Type: record.TypeInstant},
 			{Name: FieldLeft, Label: "Left at", Rule: register, Type: record.TypeInstant},
 			{Name: FieldTravel, Label: "Travel in minutes", Rule: register, Type: record.TypeInteger},
@@ -45,15 +45,15 @@ func Kinds() []record.Kind {
 	})}
 }
 
-// Implied gives the minutes, which follow from the times.
+// DerivedFields computes the travel and work minutes from a visit's times.
 func Implied(value func(field string) record.Value) map[string]record.Value {
 	times := Times{
-		SetOff: value(FieldSetOff).AsInstant(), Arrived: value(FieldArrived).AsInstant(), Left: value(FieldLeft).AsInstant(),
+		SetOff: value(FieldDeparted).AsInstant(), Arrived: value(FieldArrived).AsInstant(), Left: value(FieldLeft).AsInstant(),
 	}
-	return map[string]record.Value{FieldTravel: minutes(times.Travel()), FieldWork: minutes(times.Work())}
+	return map[string]record.Value{FieldTravel: minutesValue(times.Travel()), FieldWork: minutesValue(times.Work())}
 }
 
-func minutes(count int64) record.Value {
+func minutesValue(count int64) record.Value {
 	if count == 0 {
 		return nil
 	}

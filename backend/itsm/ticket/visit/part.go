@@ -8,18 +8,19 @@ import (
 	"strings"
 )
 
-// Part is something that a visit used up. It is stored as people write it, "2 × Toner 26X", so that lists, histories and exports show it without knowing more.
+// Part is material used on a visit. It is stored as readable text, such as "2 × Toner 26X", so that lists, histories and exports can
+// show it as it is.
 type Part struct {
 	Amount *big.Rat
 	Name   string
 }
 
-var counted = regexp.MustCompile(`^(\d{1,9}(?:[.,]\d{1,3})?)\s*[×x*]\s+(.+)$`)
+var partPattern = regexp.MustCompile(`^(\d{1,9}(?:[.,]\d{1,3})?)\s*[×x*]\s+(.+)$`)
 
-// PartIn reads a part as it is stored. Without an amount it is one.
+// ParsePart parses the stored form of a part. The amount defaults to one.
 func PartIn(text string) Part {
 	text = strings.TrimSpace(text)
-	if found := counted.FindStringSubmatch(text); found != nil {
+	if found := partPattern.FindStringSubmatch(text); found != nil {
 		if amount, ok := new(big.Rat).SetString(strings.Replace(found[1], ",", ".", 1)); ok {
 			return Part{amount, strings.TrimSpace(found[2])}
 		}
@@ -27,15 +28,15 @@ func PartIn(text string) Part {
 	return Part{big.NewRat(1, 1), text}
 }
 
-// String writes a part as it is stored.
-func (p Part) String() string { return amountText(p.Amount) + " × " + p.Name }
+// String returns the stored form of a part.
+func (p Part) String() string { return formatAmount(p.Amount) + " × " + p.Name }
 
-func amountText(amount *big.Rat) string {
+func formatAmount(amount *big.Rat) string {
 	text := amount.FloatString(3)
 	return strings.TrimSuffix(strings.TrimRight(text, "0"), ".")
 }
 
-// Together adds up the parts of several visits by name, in the order of the names.
+// SumParts adds up the parts of several visits by name, ignoring case, and sorts them by name.
 func Together(reports []Report) []Part {
 	var parts []Part
 	for _, report := range reports {
@@ -53,18 +54,18 @@ func Together(reports []Report) []Part {
 	return parts
 }
 
-// Using gives the changes of a list of parts when some more of one are used, or fewer where amount is below zero: what leaves it and what comes into it. Each
-// part stands there once.
-func Using(parts []string, name string, amount int64) (gone []string, now string) {
+// AdjustPart adds amount, which may be negative, to the named part, which the list holds only once. It returns the entries to remove
+// and the entry to add; that is empty if nothing is left.
+func Using(parts []string, name string, amount int64) (removed []string, added string) {
 	sum := new(big.Rat).SetInt64(amount)
 	for _, text := range parts {
 		if part := PartIn(text); strings.EqualFold(part.Name, name) {
-			gone = append(gone, text)
+			removed = append(removed, text)
 			sum.Add(sum, part.Amount)
 		}
 	}
 	if sum.Sign() <= 0 {
-		return gone, ""
+		return removed, ""
 	}
-	return gone, Part{sum, name}.String()
+	return removed, Part{sum, name}.String()
 }

@@ -7,28 +7,28 @@ import (
 	"time"
 )
 
-// Stop is a job as far as its place in the day goes.
+// Stop is the part of a job that matters for planning a technician's day.
 type Stop struct {
-	Start time.Time // when somebody is expected there; zero: any time that day
-	Due   time.Time // until when it has to be done; zero: no such time
-	Place string    // where it is, as people write it; "" where nobody said
+	Start time.Time // the appointment time; zero means any time that day
+	Due   time.Time // the deadline; zero if there is none
+	Place string    // the location as free text; empty if unknown
 }
 
-// Route gives the order in which the jobs of a day are done, as indexes: those with a start at their time, the others behind the last one at the same place, and
-// what is left by place, the place where something is due first before the others.
+// Route orders a day's stops and returns their indexes. Appointments come in time order. Other stops follow the last appointment at the
+// same place. The rest are grouped by place, starting with the place that has the earliest deadline.
 func Route(stops []Stop) []int {
 	at := func(i int) string { return strings.ToLower(strings.TrimSpace(stops[i].Place)) }
-	urgent := func(a, b int) int { return cmp.Or(later(stops[a].Due, stops[b].Due), cmp.Compare(a, b)) }
-	var fixed, loose []int
+	urgent := func(a, b int) int { return cmp.Or(compareZeroLast(stops[a].Due, stops[b].Due), cmp.Compare(a, b)) }
+	var fixed, flexible []int
 	for i, stop := range stops {
 		if stop.Start.IsZero() {
-			loose = append(loose, i)
+			flexible = append(flexible, i)
 		} else {
 			fixed = append(fixed, i)
 		}
 	}
 	slices.SortStableFunc(fixed, func(a, b int) int { return cmp.Or(stops[a].Start.Compare(stops[b].Start), urgent(a, b)) })
-	slices.SortStableFunc(loose, urgent)
+	slices.SortStableFunc(flexible, urgent)
 
 	var order, rest []int
 	taken := map[int]bool{}
@@ -38,17 +38,17 @@ func Route(stops []Stop) []int {
 		if at(i) == "" || again {
 			continue
 		}
-		for _, other := range loose {
+		for _, other := range flexible {
 			if at(other) == at(i) {
 				order, taken[other] = append(order, other), true
 			}
 		}
 	}
-	for _, i := range loose {
+	for _, i := range flexible {
 		if taken[i] {
 			continue
 		}
-		for _, other := range loose { // in order of urgency, so the most urgent one brings along all others of its place
+		for _, other := range flexible { // sorted by urgency, so the most urgent stop pulls in all others at its place
 			if !taken[other] && (other == i || at(i) != "" && at(other) == at(i)) {
 				rest, taken[other] = append(rest, other), true
 			}
@@ -57,8 +57,8 @@ func Route(stops []Stop) []int {
 	return append(order, rest...)
 }
 
-// later compares times of which a missing one comes last.
-func later(a, b time.Time) int {
+// compareZeroLast compares two times and sorts the zero time last.
+func compareZeroLast(a, b time.Time) int {
 	if a.IsZero() != b.IsZero() {
 		if a.IsZero() {
 			return 1

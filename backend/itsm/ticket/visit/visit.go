@@ -11,26 +11,26 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Times are when a technician set off, arrived and left. Each may be missing: who is there already did not travel.
+// Times are when a technician departed, arrived and left. Each may be zero; a technician who is already on site has no departure.
 type Times struct {
 	SetOff, Arrived, Left clock.Stamp
 }
 
-// Travel gives the minutes on the way, and Work those at the place; 0 as long as one end is missing, or where they are in the wrong order.
-func (t Times) Travel() int64 { return between(t.SetOff, t.Arrived) }
+// TravelMinutes returns the minutes from departure to arrival, or 0 if either is missing or they are out of order.
+func (t Times) Travel() int64 { return minutesBetween(t.SetOff, t.Arrived) }
 
-// Work is described with Travel.
-func (t Times) Work() int64 { return between(t.Arrived, t.Left) }
+// WorkMinutes returns the minutes from arrival to leaving, or 0 if either is missing or they are out of order.
+func (t Times) Work() int64 { return minutesBetween(t.Arrived, t.Left) }
 
-// between counts as people do who read both times from a clock without seconds.
-func between(from, to clock.Stamp) int64 {
+// minutesBetween truncates both times to the minute before subtracting, as a person reading a clock would.
+func minutesBetween(from, to clock.Stamp) int64 {
 	if from == 0 || to == 0 || to < from {
 		return 0
 	}
 	return int64(to.Time().Truncate(time.Minute).Sub(from.Time().Truncate(time.Minute)) / time.Minute)
 }
 
-// Misordered reports whether one of the times is before one that it has to follow.
+// IsOutOfOrder reports whether a time is earlier than one that it must follow.
 func (t Times) Misordered() bool {
 	var last clock.Stamp
 	for _, at := range []clock.Stamp{t.SetOff, t.Arrived, t.Left} {
@@ -45,10 +45,10 @@ func (t Times) Misordered() bool {
 	return false
 }
 
-// Begin is the first time that is known; zero: none.
+// Begin returns the first of the times that is set, or zero.
 func (t Times) Begin() clock.Stamp { return cmp.Or(t.SetOff, t.Arrived, t.Left) }
 
-// Report is one visit as its record says.
+// Report is the content of one visit record.
 type Report struct {
 	ID         record.ID
 	Technician record.ID
@@ -57,12 +57,12 @@ type Report struct {
 	Done  string
 }
 
-// Read reads a visit's record.
+// Read returns the report that a visit record holds.
 func Read(state *record.State) Report {
 	r := Report{
 		ID: state.ID, Technician: state.Shown(FieldTechnician).AsRef(), Done: state.Shown(FieldDone).AsText(),
 		Times: Times{
-			SetOff: state.Shown(FieldSetOff).AsInstant(), Arrived: state.Shown(FieldArrived).AsInstant(), Left: state.Shown(FieldLeft).AsInstant(),
+			SetOff: state.Shown(FieldDeparted).AsInstant(), Arrived: state.Shown(FieldArrived).AsInstant(), Left: state.Shown(FieldLeft).AsInstant(),
 		},
 	}
 	for _, element := range state.Fields[FieldParts].Elements {
@@ -72,15 +72,16 @@ func Read(state *record.State) Report {
 	return r
 }
 
-// Sort puts visits in the order in which they began; those that have not come last.
+// Sort orders visits by their start. Visits that have not started come last.
 func Sort(reports []Report) {
-	key := func(r Report) uint64 { return uint64(r.Begin()) - 1 } // none becomes the largest
+	key := func(r Report) uint64 { return uint64(r.Begin()) - 1 } // zero wraps around to the largest value
 	slices.SortStableFunc(reports, func(a, b Report) int {
 		return cmp.Or(cmp.Compare(key(a), key(b)), slices.Compare(a.ID[:], b.ID[:]))
 	})
 }
 
-// Summary says what a visit took, for a site that does not hold it. site is the code of the one that made it.
+// Summary describes a visit's time, parts and work for a site that does not hold the record. site is the code of the site that made the
+// visit.
 func (r Report) Summary(site string) string {
 	lines := []string{fmt.Sprintf("Visit from %s: %d min on the way, %d min of work.", site, r.Travel(), r.Work())}
 	for _, part := range r.Parts {

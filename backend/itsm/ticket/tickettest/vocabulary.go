@@ -1,7 +1,7 @@
 package tickettest
 
-// What tickets are made of. A sentence takes its words by number: 1 the thing, 2 its fault, 3 when it began, 4 a number of minutes or people, 5 a host, 6 a
-// code, 7 a site, 8 a service, 9 an article.
+// The vocabulary of generated tickets. Sentence templates refer to their arguments by index: 1 the faulty item, 2 its fault, 3 when it
+// began, 4 a number of minutes or people, 5 a host, 6 an error code, 7 a site, 8 a service, 9 an article number.
 var (
 	services = []string{
 		"mail", "remote access", "wireless network", "order entry", "customer records", "file shares", "printing", "sign-in", "telephony", "video calls",
@@ -14,7 +14,7 @@ var (
 	tags       = []string{
 		"vip", "home-office", "recurring", "night-shift", "supplier", "audit", "new-starter", "leaver", "patch-day", "warranty", "training", "workaround",
 	}
-	things = []string{
+	faultyItems = []string{
 		"notebook", "dock", "screen", "label printer", "floor printer", "switch", "access point", "firewall", "desk phone", "headset", "hand scanner", "mailbox",
 		"team calendar", "distribution list", "network drive", "certificate", "password safe", "browser add-on", "price list macro", "invoice run", "order form",
 		"night job", "replica", "backup agent", "virus scanner", "virtual machine", "volume", "badge reader", "meeting room panel", "card terminal",
@@ -25,12 +25,12 @@ var (
 		"drops every second call", "asks for a licence", "closes right after the start", "shows garbled letters", "locks the account", "is out of space",
 		"refuses the update", "gives up after a minute", "makes every entry twice",
 	}
-	beginnings = []string{
+	onsets = []string{
 		"since the last update", "since the maintenance at the weekend", "after the move to another office", "after a power cut", "when working from home",
 		"at the end of the month", "after a new password was set", "since the firewall was changed", "whenever several people sign in", "since the restore",
 		"after the certificate was renewed", "on the way from floor to floor", "at the first sign-in of the day", "while connected as a guest",
 	}
-	sentences = []string{
+	descriptionTemplates = []string{
 		"The caller says that the %[1]s %[2]s %[3]s, and nothing else was changed.",
 		"Switching the %[1]s off and on helped for some %[4]d minutes, then it began anew.",
 		"The host %[5]s wrote the code %[6]s to its log at that moment.",
@@ -47,7 +47,7 @@ var (
 		"The article KB%05[9]d is about something similar, but its steps did not help.",
 		"Every device on the floor is affected %[3]s, whoever signs in.",
 	}
-	remarks = []string{
+	noteTemplates = []string{
 		"Called back, nobody answered; left a message.",
 		"Took the logs of %[5]s and looked for %[6]s: three entries in the last hour.",
 		"Handed to second line, who look after %[8]s.",

@@ -23,8 +23,8 @@ func reports(titles ...string) []problem.Report {
 	return list
 }
 
-// grouped writes groups as "1+2, 3+4", by the order in which the reports were given.
-func grouped(list []problem.Report) string {
+// formatClusters formats the clusters as "1+2, 3+4", numbering the reports in input order.
+func formatClusters(list []problem.Report) string {
 	var groups []string
 	for _, group := range problem.Groups(list) {
 		var members []string
@@ -54,13 +54,13 @@ func TestSimilarIncidents(t *testing.T) {
 		{"nothing but fill words", reports("It is not there", "Is it there?"), ""},
 		{"three of one", reports("VPN drops", "VPN drops", "Phone dead", "VPN drops", "Phone dead"), "1+2+4, 3+5"},
 	} {
-		if got := grouped(c.list); got != c.want {
+		if got := formatClusters(c.list); got != c.want {
 			t.Errorf("%s: %q, want %q", c.name, got, c.want)
 		}
 	}
 }
 
-// Every two of a group are alike, and whatever order they come in gives the same groups.
+// All pairs in a cluster are similar, and the clusters do not depend on the input order.
 func TestGroupsHoldTogether(t *testing.T) {
 	words := []string{"vpn", "printer", "outlook", "slow", "down", "office"}
 	rapid.Check(t, func(t *rapid.T) {
@@ -80,8 +80,8 @@ func TestGroupsHoldTogether(t *testing.T) {
 		}
 		turned := slices.Clone(list)
 		slices.Reverse(turned)
-		if grouped(list) != grouped(turned) {
-			t.Fatalf("%s one way, %s the other", grouped(list), grouped(turned))
+		if formatClusters(list) != formatClusters(turned) {
+			t.Fatalf("%s one way, %s the other", formatClusters(list), formatClusters(turned))
 		}
 	})
 }

@@ -22,7 +22,7 @@ func berlin(t *testing.T) *time.Location {
 	return zone
 }
 
-// planned gives a change of some assets, with its times as "2026-03-28 21:30" in Berlin.
+// planned returns a change to the given assets. Times have the form "2026-03-28 21:30" and are in Berlin time.
 func planned(t *testing.T, number int, from, to string, assets ...int) change.Planned {
 	t.Helper()
 	at := func(text string) time.Time {
@@ -39,7 +39,7 @@ func planned(t *testing.T, number int, from, to string, assets ...int) change.Pl
 	return p
 }
 
-// weekly gives a calendar that is open on one day of the week.
+// weekly returns a calendar that is open on one day of the week.
 func weekly(t *testing.T, day time.Weekday, openHour, closeHour int) *sla.Calendar {
 	t.Helper()
 	rules := sla.Rules{Key: "window", Zone: berlin(t)}
@@ -51,23 +51,23 @@ func weekly(t *testing.T, day time.Weekday, openHour, closeHour int) *sla.Calend
 	return calendar
 }
 
-// told gives clashes as "asset 1m".
-func told(clashes []change.Clash) string {
-	all := make([]string, len(clashes))
-	for i, clash := range clashes {
+// formatConflicts formats conflicts as "asset 1m".
+func formatConflicts(conflicts []change.Clash) string {
+	all := make([]string, len(conflicts))
+	for i, clash := range conflicts {
 		all[i] = string(clash.Reason) + " " + strconv.Itoa(int(clash.Time.Minutes())) + "m"
 	}
 	return strings.Join(all, ", ")
 }
 
-const server, itsMachine, printer = 101, 102, 103
+const server, virtualMachine, printer = 101, 102, 103
 
-// hosting has the machine run on the server.
+// hosting relates the server and the virtual machine that runs on it.
 func hosting(asset record.ID) []record.ID {
 	switch asset {
 	case id(server):
-		return []record.ID{id(itsMachine)}
-	case id(itsMachine):
+		return []record.ID{id(virtualMachine)}
+	case id(virtualMachine):
 		return []record.ID{id(server)}
 	}
 	return nil
@@ -83,14 +83,14 @@ func TestChangesClashWhereTheyOverlapOnWhatHangsTogether(t *testing.T) {
 		{"one after the other", planned(t, 2, "2026-03-10 11:00", "2026-03-10 12:00", server), ""},
 		{"a minute too early", planned(t, 2, "2026-03-10 10:59", "2026-03-10 12:00", server), "asset 1m"},
 		{"nothing in common", planned(t, 2, "2026-03-10 10:00", "2026-03-10 11:00", printer), ""},
-		{"a host and its machine", planned(t, 2, "2026-03-10 10:00", "2026-03-10 11:00", itsMachine), "related 60m"},
+		{"a host and its machine", planned(t, 2, "2026-03-10 10:00", "2026-03-10 11:00", virtualMachine), "related 60m"},
 		{"without an end", change.Planned{ID: id(2), Start: morning.Start, Assets: morning.Assets}, ""},
 	} {
 		around := change.Surroundings{Others: []change.Planned{morning, c.other}, Near: hosting}
-		if got := told(around.Clashes(&morning)); got != c.want {
+		if got := formatConflicts(around.Clashes(&morning)); got != c.want {
 			t.Errorf("%s: %q, want %q", c.name, got, c.want)
 		}
-		if got := told(around.Clashes(&c.other)); got != c.want {
+		if got := formatConflicts(around.Clashes(&c.other)); got != c.want {
 			t.Errorf("%s, seen from the other one: %q, want %q", c.name, got, c.want)
 		}
 	}
@@ -98,7 +98,7 @@ func TestChangesClashWhereTheyOverlapOnWhatHangsTogether(t *testing.T) {
 	other := planned(t, 2, "2026-03-10 10:30", "2026-03-10 12:00", printer)
 	morning.Implementer, other.Implementer = ana, ana
 	around := change.Surroundings{Others: []change.Planned{other}}
-	if got := told(around.Clashes(&morning)); got != "person 30m" {
+	if got := formatConflicts(around.Clashes(&morning)); got != "person 30m" {
 		t.Errorf("one person for both: %q", got)
 	}
 }
@@ -107,26 +107,26 @@ func TestAChangeOutsideOfTheWindowOfItsAssets(t *testing.T) {
 	saturday := change.Window{Label: "Servers", Times: weekly(t, time.Saturday, 22, 26), Fits: func(asset record.ID) bool { return asset == id(server) }}
 	around := change.Surroundings{Windows: []change.Window{saturday}}
 	early := planned(t, 1, "2026-03-14 21:30", "2026-03-14 23:00", server)
-	if got := told(around.Clashes(&early)); got != "window 30m" {
+	if got := formatConflicts(around.Clashes(&early)); got != "window 30m" {
 		t.Errorf("half an hour before the window: %q", got)
 	}
 	elsewhere := planned(t, 1, "2026-03-14 21:30", "2026-03-14 23:00", printer)
-	if got := told(around.Clashes(&elsewhere)); got != "" {
+	if got := formatConflicts(around.Clashes(&elsewhere)); got != "" {
 		t.Errorf("an asset without a window: %q", got)
 	}
 }
 
-// A window by the wall clock is shorter or longer when the clocks change.
+// A window follows the wall clock, so daylight saving time makes it shorter or longer.
 func TestAWindowLastsAsLongAsTheClocksLetIt(t *testing.T) {
 	sunday := change.Window{Label: "Night", Times: weekly(t, time.Sunday, 1, 4)}
 	around := change.Surroundings{Windows: []change.Window{sunday}}
 	spring := planned(t, 1, "2026-03-29 01:00", "2026-03-29 04:30", server) // two and a half hours that night
-	if got := told(around.Clashes(&spring)); got != "window 30m" {
+	if got := formatConflicts(around.Clashes(&spring)); got != "window 30m" {
 		t.Errorf("when clocks go forward: %q", got)
 	}
 	autumn := planned(t, 1, "2026-10-25 01:00", "2026-10-25 02:30", server)
 	autumn.End = autumn.Start.Add(150 * time.Minute)
-	if got := told(around.Clashes(&autumn)); got != "" {
+	if got := formatConflicts(around.Clashes(&autumn)); got != "" {
 		t.Errorf("when clocks go back: %q", got)
 	}
 }
@@ -141,22 +141,22 @@ func TestNothingChangesInABlackoutUnlessItIsAnEmergency(t *testing.T) {
 		{"2027-01-04 00:00", "2027-01-04 01:00", ""},
 	} {
 		of := planned(t, 1, c.from, c.to, server)
-		clashes := around.Clashes(&of)
-		if got := told(clashes); got != c.want || len(clashes) > 0 && clashes[0].Overrides {
+		conflicts := around.Clashes(&of)
+		if got := formatConflicts(conflicts); got != c.want || len(conflicts) > 0 && conflicts[0].Overrides {
 			t.Errorf("from %s: %q, want %q, which stops it", c.from, got, c.want)
 		}
 	}
 	emergency := planned(t, 1, "2026-12-30 10:00", "2026-12-30 11:00")
 	emergency.Emergency = true
-	if clashes := around.Clashes(&emergency); len(clashes) != 1 || !clashes[0].Overrides {
-		t.Errorf("an emergency cannot go on for a reason: %+v", clashes)
+	if conflicts := around.Clashes(&emergency); len(conflicts) != 1 || !conflicts[0].Overrides {
+		t.Errorf("an emergency cannot go on for a reason: %+v", conflicts)
 	}
 }
 
 func TestTheNextFreeTimeClashesWithNothing(t *testing.T) {
 	of := planned(t, 1, "2026-03-14 21:30", "2026-03-14 23:00", server)
 	around := change.Surroundings{
-		Others:  []change.Planned{planned(t, 2, "2026-03-14 22:00", "2026-03-14 23:10", itsMachine)},
+		Others:  []change.Planned{planned(t, 2, "2026-03-14 22:00", "2026-03-14 23:10", virtualMachine)},
 		Windows: []change.Window{{Label: "Servers", Times: weekly(t, time.Saturday, 22, 26)}},
 		Near:    hosting,
 	}
@@ -172,7 +172,7 @@ func TestOfSeveralWindowsAnyWillDo(t *testing.T) {
 	}}
 	for end, want := range map[string]string{"2026-03-14 23:30": "", "2026-03-15 04:00": "", "2026-03-15 04:20": "window 20m"} {
 		of := planned(t, 1, "2026-03-14 23:00", end, server, printer)
-		if got := told(around.Clashes(&of)); got != want {
+		if got := formatConflicts(around.Clashes(&of)); got != want {
 			t.Errorf("until %s: %q, want %q", end, got, want)
 		}
 	}
@@ -186,8 +186,8 @@ func TestAllThatClashAreThoseThatDoOneByOne(t *testing.T) {
 		around.Others = append(around.Others, change.Planned{ID: record.ID{1, byte(n)}, Start: start, End: end, Assets: []record.ID{{2, byte(n % 7)}}})
 	}
 	found := map[record.ID]int{}
-	for one, clashes := range around.Clashing(func(*change.Planned) bool { return true }) {
-		found[one.ID] = len(clashes)
+	for one, conflicts := range around.Clashing(func(*change.Planned) bool { return true }) {
+		found[one.ID] = len(conflicts)
 	}
 	for _, one := range around.Others {
 		if want := len(around.Clashes(&one)); found[one.ID] != want || len(found) == 0 {

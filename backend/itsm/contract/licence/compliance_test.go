@@ -19,7 +19,7 @@ func day(t *testing.T, text string) sla.Date {
 	return date
 }
 
-// installed gives so many installations of each version.
+// installed returns the given number of installations of each version.
 func installed(versions map[string]int) []licence.Use {
 	var uses []licence.Use
 	for _, version := range []string{"", "2021", "2024", "2026"} {
@@ -60,7 +60,7 @@ func TestOlderVersionsAreCoveredWhereTheLicenceSaysSo(t *testing.T) {
 	}
 }
 
-// The seats that fit everything go to what nothing else fits, whatever the order.
+// Unrestricted seats go to the uses that nothing else covers, regardless of order.
 func TestSeatsGoWhereTheyAreNeeded(t *testing.T) {
 	owned := []licence.Owned{{Seats: 2}, {Seats: 2, Version: "2021", Rule: licence.AndOlder}, {Seats: 1, Edition: "Pro"}}
 	uses := []licence.Use{
@@ -86,13 +86,13 @@ func TestAMorePreciseVersionIsTheOneThatWasBought(t *testing.T) {
 }
 
 func TestCoresAreCountedInPacksWithAtLeastSoMany(t *testing.T) {
-	rule := licence.Cores{Pack: 2, PerProcessor: 8, PerServer: 16}
+	rule := licence.CoreRule{Pack: 2, PerProcessor: 8, PerServer: 16}
 	small, large := rule.Seats(2, 6), rule.Seats(2, 12)
 	got := licence.Count([]licence.Owned{{Seats: 18}}, []licence.Use{{Seats: small}, {Seats: large}}, day(t, "2026-12-17"))
 	if got.Used != 20 || got.Short != 2 {
 		t.Errorf("%d and %d packs: %+v, want 20 used and 2 short", small, large, got)
 	}
-	if got := (licence.Cores{}).Seats(1, 4); got != 4 {
+	if got := (licence.CoreRule{}).Seats(1, 4); got != 4 {
 		t.Errorf("without a rule four cores need %d seats", got)
 	}
 }
@@ -114,7 +114,7 @@ func TestAStarStandsForWhatFollows(t *testing.T) {
 	}
 }
 
-// However things are ordered, as many are covered, and the figures agree with each other.
+// The number of covered seats does not depend on the order, and the totals are consistent.
 func TestTheOrderChangesNothing(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		versions := rapid.SampledFrom([]string{"", "1", "2", "3"})

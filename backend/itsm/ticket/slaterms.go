@@ -12,19 +12,20 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// Fields of the promises that are made for a ticket.
+// Fields that determine a ticket's SLA targets.
 const (
-	// FieldTerms is the list of what held for a ticket's promises until a change. What holds now follows from its other fields.
+	// FieldTerms lists the SLA terms that applied before each edit that altered them. The current terms follow from the ticket's other
+	// fields.
 	FieldTerms = trait.FieldTerms
-	// FieldDueSet is the instant at which a person says that a ticket is due, in the place of the one that follows from its service level.
+	// FieldDueOverride is a manually set due time, which replaces the one computed from the service level.
 	FieldDueSet = "due_set"
-	// FieldDueReason says why.
+	// FieldDueReason is the reason for the manual due time.
 	FieldDueReason = "due_reason"
-	// FieldAgreedLevel is the service level that holds in the place of the service's: that of the caller's customer, or one that a person chose.
+	// FieldAgreedLevel overrides the service's SLA, with that of the requester's customer or with one chosen manually.
 	FieldAgreedLevel = "agreed_sla"
 )
 
-// Names in the map of an item of FieldTerms.
+// Keys in the map of a FieldTerms item.
 const (
 	itemChosen        = "chosen"
 	itemLevel         = "level"
@@ -34,24 +35,24 @@ const (
 	itemApprovalSince = "approval_since"
 )
 
-// Terms are what held until an instant. Parts that did not change then are not said.
+// Terms are the SLA inputs that applied to a ticket until a point in time. Inputs that did not change at that point are zero.
 type Terms struct {
 	Until time.Time
 	Edit  string // the edit that ended them
-	// Chosen says that the service level, by the name that the service gave it, and the priority are told.
+	// Chosen is true if Level (the name that the service gave its service level) and Priority are set.
 	Chosen          bool
 	Level, Priority string
-	// Team had the ticket since an instant.
+	// Team is the team to which the ticket was assigned from TeamSince.
 	Team      record.ID
 	TeamSince time.Time
-	// ApprovalSince is since when the ticket waited for a decision; zero: it did not.
+	// ApprovalSince is when the ticket started to wait for approval, or zero if it was not waiting.
 	ApprovalSince time.Time
 }
 
-// Empty reports whether nothing is told.
+// Empty reports whether no input is set.
 func (t *Terms) Empty() bool { return !t.Chosen && t.Team == (record.ID{}) && t.ApprovalSince.IsZero() }
 
-// TermsOf gives what held for a ticket before, the earliest first.
+// PastTerms returns the terms that applied to a ticket earlier, oldest first.
 func TermsOf(state *record.State) []Terms {
 	items := state.Fields[FieldTerms].Items
 	if len(items) == 0 {
@@ -63,21 +64,21 @@ func TermsOf(state *record.State) []Terms {
 		all = append(all, Terms{
 			Until: items[i].When().Time(), Edit: items[i].Edit.String(),
 			Chosen: named[itemChosen].AsFlag(), Level: named[itemLevel].AsText(), Priority: named[itemPriority].AsText(),
-			Team: named[itemTeam].AsRef(), TeamSince: instantOf(named[itemTeamSince]), ApprovalSince: instantOf(named[itemApprovalSince]),
+			Team: named[itemTeam].AsRef(), TeamSince: timeOrZero(named[itemTeamSince]), ApprovalSince: timeOrZero(named[itemApprovalSince]),
 		})
 	}
 	slices.SortStableFunc(all, func(a, b Terms) int { return cmp.Or(a.Until.Compare(b.Until), cmp.Compare(a.Edit, b.Edit)) })
 	return all
 }
 
-func instantOf(value record.Value) time.Time {
+func timeOrZero(value record.Value) time.Time {
 	if len(value) == 0 {
 		return time.Time{}
 	}
 	return value.AsInstant().Time()
 }
 
-// Note gives the entry that an edit leaves of the terms that it ends. Its id follows from the edit.
+// Mutation returns the mutation that records the terms which the edit e ends. The item id derives from the edit.
 func (t *Terms) Note(state *record.State, e *record.Edit) record.Mutation {
 	named := map[string]record.Value{}
 	if t.Chosen {

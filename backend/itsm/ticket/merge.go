@@ -8,15 +8,16 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// FieldMergedInto names the ticket that one stands in since somebody found both to be the same matter. Nothing else of the merged one changes, so it is as it was
-// when that is taken back.
+// FieldMergedInto refers to the ticket into which a duplicate was merged. Merging changes no other field, so undoing it restores the
+// ticket exactly.
 const FieldMergedInto = "merged_into"
 
-// mergesMax bounds how many tickets are followed from one into the next.
-const mergesMax = 100
+// maxMergeChain limits how many merges are followed from one ticket to the next.
+const maxMergeChain = 100
 
-// MergedInto gives the ticket that one was merged into; the zero id for one that stands for itself. Two people who merge tickets into each other while apart leave
-// a circle until a leader has decided: there the newest merge does not count, so that one of them goes on being worked on.
+// MergedInto returns the ticket into which a ticket was merged, or the zero id if it is not merged. Two people who merge tickets into
+// each other while offline create a cycle until the leader decides. The newest merge of a cycle is ignored, so that one ticket stays
+// open for work.
 func MergedInto(r record.Reader, state *record.State) (record.ID, error) {
 	into := state.Shown(FieldMergedInto).AsRef()
 	if into == (record.ID{}) {
@@ -28,14 +29,14 @@ func MergedInto(r record.Reader, state *record.State) (record.ID, error) {
 		if next == state.ID {
 			break
 		}
-		if slices.Contains(seen, next) || len(seen) > mergesMax {
-			return into, nil // a circle further on, which another ticket breaks
+		if slices.Contains(seen, next) || len(seen) > maxMergeChain {
+			return into, nil // a cycle further along the chain, which another ticket breaks
 		}
 		other, err := r.Committed(next)
 		if err != nil || other == nil || len(other.Shown(FieldMergedInto)) == 0 {
 			return into, err
 		}
-		if later(other, newest) {
+		if isMergedLater(other, newest) {
 			newest = other
 		}
 		seen, next = append(seen, next), other.Shown(FieldMergedInto).AsRef()
@@ -46,15 +47,16 @@ func MergedInto(r record.Reader, state *record.State) (record.ID, error) {
 	return into, nil
 }
 
-// later reports whether a ticket was merged after another one. Every device orders them the same.
-func later(a, b *record.State) bool {
+// isMergedLater reports whether a was merged after b. The order is the same on every device.
+func isMergedLater(a, b *record.State) bool {
 	x, y := a.Fields[FieldMergedInto].Values[0], b.Fields[FieldMergedInto].Values[0]
 	return cmp.Or(cmp.Compare(x.At, y.At), bytes.Compare(a.ID[:], b.ID[:])) > 0
 }
 
-// Encircles reports whether merging a ticket into another one would lead back to it: that one stands in it already, if only through others.
+// WouldCreateMergeCycle reports whether into is already merged into id, directly or indirectly. A chain longer than maxMergeChain
+// counts as a cycle.
 func Encircles(r record.Reader, id, into record.ID) (bool, error) {
-	for range mergesMax {
+	for range maxMergeChain {
 		if into == id {
 			return true, nil
 		}

@@ -10,15 +10,15 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Incidents are alike by the words of their titles: the share of common words in all of both, at least alikeLeast between every two of a group, and all of a
-// group within groupSpan.
+// Incidents are compared by the words of their titles. Every pair in a cluster has a Similarity of at least minSimilarity, and the
+// whole cluster falls within clusterSpan.
 const (
-	alikeLeast = 0.4
-	groupSpan  = 24 * time.Hour
+	minSimilarity = 0.4
+	clusterSpan   = 24 * time.Hour
 )
 
-// fillers are words that say nothing about what is wrong, in English and German.
-var fillers = func() map[string]bool {
+// stopWords are English and German words that say nothing about the fault.
+var stopWords = func() map[string]bool {
 	all := map[string]bool{}
 	for word := range strings.FieldsSeq(`
 		a an the and or of to in on at for from with by is are was were be been it its this that these those i my we our you your he she they not no
@@ -30,12 +30,12 @@ var fillers = func() map[string]bool {
 	return all
 }()
 
-// Words gives the words of a title that tell what it is about: in lower case, once each, without numbers and fill words, in their order.
+// Keywords returns the distinct words of a title in order and in lower case, without numbers and stop words.
 func Words(title string) []string {
 	var words []string
 	for word := range strings.FieldsFuncSeq(strings.ToLower(title), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) && r != '\'' }) {
 		word = strings.Trim(word, "'")
-		if word == "" || fillers[word] || strings.IndexFunc(word, unicode.IsLetter) < 0 || slices.Contains(words, word) {
+		if word == "" || stopWords[word] || strings.IndexFunc(word, unicode.IsLetter) < 0 || slices.Contains(words, word) {
 			continue
 		}
 		words = append(words, word)
@@ -43,7 +43,7 @@ func Words(title string) []string {
 	return words
 }
 
-// Likeness gives how much two lists of words, or of their numbers, have in common: 0 for nothing, 1 for all.
+// Similarity returns the Jaccard index of two lists of words or word ids, from 0 (disjoint) to 1 (equal).
 func Likeness[W comparable](a, b []W) float64 {
 	shared := 0
 	for _, word := range a {
@@ -57,7 +57,7 @@ func Likeness[W comparable](a, b []W) float64 {
 	return 0
 }
 
-// Common gives the words that both lists have.
+// CommonWords returns the words that are in both lists.
 func Common(a, b []string) []string {
 	var common []string
 	for _, word := range a {
@@ -68,10 +68,10 @@ func Common(a, b []string) []string {
 	return common
 }
 
-// WorthShowing is how alike a known error has to be to what somebody types.
+// MinSuggestionScore is how closely a known error must match the typed text to be suggested.
 const WorthShowing = 0.4
 
-// Covered gives how much of the typed words a longer text has: 0 for nothing, 1 for all.
+// Coverage returns the fraction of the typed words that occur in text, from 0 to 1.
 func Covered(typed, text []string) float64 {
 	if len(typed) == 0 {
 		return 0
@@ -79,7 +79,7 @@ func Covered(typed, text []string) float64 {
 	return float64(len(Common(typed, text))) / float64(len(typed))
 }
 
-// Report is an incident as far as it matters to what it resembles.
+// Report is the part of an incident that clustering looks at.
 type Report struct {
 	ID      record.ID
 	Service record.ID
@@ -87,28 +87,29 @@ type Report struct {
 	At      time.Time
 }
 
-// pair is two reports that are alike.
+// pair holds the indexes of two similar reports.
 type pair struct {
-	a, b     int
-	likeness float64
+	a, b       int
+	similarity float64
 }
 
-// Groups gives the reports that are so alike that one cause is likely, the largest group first. Each is like every other one of its group: joining whoever
-// resembles one member would chain strangers together. The best pairs come together first, then the oldest.
+// Clusters returns groups of reports that are similar enough to suggest a common cause, largest first. Every member must resemble every
+// other (complete linkage), because resembling just one would chain unrelated incidents together. The most similar pairs are merged
+// first, then the oldest.
 func Groups(reports []Report) [][]Report {
 	reports = slices.Clone(reports)
 	slices.SortStableFunc(reports, func(a, b Report) int { return a.At.Compare(b.At) })
-	words := numbered(reports)
-	in := make([]*gathering, len(reports)) // the group that each is in
+	words := keywordIDs(reports)
+	in := make([]*cluster, len(reports)) // the cluster of each report
 	for i := range reports {
-		in[i] = &gathering{members: []int{i}, words: [][]int{words[i]}, from: reports[i].At, to: reports[i].At}
+		in[i] = &cluster{members: []int{i}, words: [][]int{words[i]}, from: reports[i].At, to: reports[i].At}
 	}
-	for _, p := range pairs(reports, words) {
+	for _, p := range similarPairs(reports, words) {
 		into, from := in[p.a], in[p.b]
-		if into == from || !into.takes(from) {
+		if into == from || !into.canMerge(from) {
 			continue
 		}
-		into.join(from)
+		into.merge(from)
 		for _, member := range from.members {
 			in[member] = into
 		}
@@ -130,8 +131,8 @@ func Groups(reports []Report) [][]Report {
 	return groups
 }
 
-// numbered gives the words of each report as numbers, which are quicker to compare.
-func numbered(reports []Report) [][]int {
+// keywordIDs returns each report's keywords as integers, which compare faster.
+func keywordIDs(reports []Report) [][]int {
 	numbers := map[string]int{}
 	all := make([][]int, len(reports))
 	for i := range reports {
@@ -145,51 +146,52 @@ func numbered(reports []Report) [][]int {
 	return all
 }
 
-// pairs gives every two reports that are alike, best first, then the oldest. Only reports that share a word are compared.
-func pairs(reports []Report, words [][]int) []pair {
-	having := map[int][]int{}
-	compared := make([]int, len(reports)) // with which report each was compared last, counted from 1
+// similarPairs returns all pairs of similar reports of the same service, most similar first, then oldest first. Only reports that share
+// a word are compared.
+func similarPairs(reports []Report, words [][]int) []pair {
+	reportsByWord := map[int][]int{}
+	compared := make([]int, len(reports)) // for each report, 1 + the index of the report that it was last compared with
 	var found []pair
 	for i := range reports {
 		for _, word := range words[i] {
-			others := having[word]
+			others := reportsByWord[word]
 			for k := len(others) - 1; k >= 0; k-- {
 				other := others[k]
-				if reports[i].At.Sub(reports[other].At) > groupSpan {
-					break // all before it are older still
+				if reports[i].At.Sub(reports[other].At) > clusterSpan {
+					break // the remaining reports are even older
 				}
 				if compared[other] == i+1 || reports[other].Service != reports[i].Service {
 					continue
 				}
 				compared[other] = i + 1
-				if score := Likeness(words[other], words[i]); score >= alikeLeast {
+				if score := Likeness(words[other], words[i]); score >= minSimilarity {
 					found = append(found, pair{other, i, score})
 				}
 			}
-			having[word] = append(others, i)
+			reportsByWord[word] = append(others, i)
 		}
 	}
 	slices.SortStableFunc(found, func(x, y pair) int {
-		return cmp.Or(cmp.Compare(y.likeness, x.likeness), cmp.Compare(x.a, y.a), cmp.Compare(x.b, y.b))
+		return cmp.Or(cmp.Compare(y.similarity, x.similarity), cmp.Compare(x.a, y.a), cmp.Compare(x.b, y.b))
 	})
 	return found
 }
 
-// gathering is a group that grows: who is in it, their different lists of words, and from when to when they came.
-type gathering struct {
+// cluster is a group under construction: its members, their distinct keyword lists and the period that they span.
+type cluster struct {
 	members  []int
 	words    [][]int
 	from, to time.Time
 }
 
-// takes reports whether every two of both groups are alike.
-func (g *gathering) takes(other *gathering) bool {
-	if latest(g.to, other.to).Sub(earliest(g.from, other.from)) > groupSpan {
+// canMerge reports whether both clusters together fit within clusterSpan and all pairs across them are similar.
+func (g *cluster) canMerge(other *cluster) bool {
+	if latest(g.to, other.to).Sub(earliest(g.from, other.from)) > clusterSpan {
 		return false
 	}
 	for _, a := range g.words {
 		for _, b := range other.words {
-			if Likeness(a, b) < alikeLeast {
+			if Likeness(a, b) < minSimilarity {
 				return false
 			}
 		}
@@ -197,10 +199,10 @@ func (g *gathering) takes(other *gathering) bool {
 	return true
 }
 
-func (g *gathering) join(other *gathering) {
+func (g *cluster) merge(other *cluster) {
 	g.members = append(g.members, other.members...)
 	for _, words := range other.words {
-		if !slices.ContainsFunc(g.words, func(held []int) bool { return slices.Equal(held, words) }) {
+		if !slices.ContainsFunc(g.words, func(existing []int) bool { return slices.Equal(existing, words) }) {
 			g.words = append(g.words, words)
 		}
 	}

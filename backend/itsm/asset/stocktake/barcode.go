@@ -1,0 +1,58 @@
+package stocktake
+
+import (
+	"strings"
+	"unicode"
+)
+
+// MaxCodeLength is the maximum length of a scanned code. Anything longer is not an asset label.
+const CodeMax = 200
+
+// CleanCode removes the control characters and surrounding spaces that a scanner adds.
+func Code(typed string) string {
+	return strings.TrimSpace(strings.Map(func(r rune) rune {
+		if unicode.IsControl(r) {
+			return -1
+		}
+		return r
+	}, typed))
+}
+
+// germanToUSLayout undoes the effect of a German keyboard layout on a scanner that emulates a US keyboard.
+var germanToUSLayout = strings.NewReplacer(
+	"ß",
+	"-",
+	"z",
+	"y",
+	"y",
+	"z",
+	"Z",
+	"Y",
+	"Y",
+	"Z",
+	"-",
+	"/",
+	"ö",
+	";",
+	"Ö",
+	":",
+	"ü",
+	"[",
+	"ä",
+	"'",
+	"Ä",
+	`"`,
+	"?",
+	"_",
+	"´",
+	"=",
+)
+
+// CodeCandidates returns what a scanned code may originally have been, most likely first. Unconfigured hand scanners emulate a US
+// keyboard.
+func Spellings(code string) []string {
+	if other := germanToUSLayout.Replace(code); other != code {
+		return []string{code, other}
+	}
+	return []string{code}
+}

@@ -1,0 +1,252 @@
+package change
+
+import (
+	"cmp"
+	"iter"
+	"slices"
+	"strings"
+	"time"
+
+	"holdfast/backend/engine/record"
+)
+
+// Planned is the part of a change that conflict detection looks at.
+type Planned struct {
+	ID          record.ID
+	Start, End  time.Time // [Start, End)
+	Assets      []record.ID
+	Implementer record.ID
+	Emergency   bool
+}
+
+func (p *Planned) hasDates() bool { return !p.Start.IsZero() && p.Start.Before(p.End) }
+
+// Reason is the cause of a schedule conflict.
+type Reason string
+
+// Causes of schedule conflicts.
+const (
+	SameAsset     Reason = "asset"    // another change affects the same asset
+	RelatedAsset  Reason = "related"  // another change affects a related asset
+	SamePerson    Reason = "person"   // the implementer has another change at that time
+	OutsideWindow Reason = "window"   // the change is outside the maintenance windows of its assets
+	InBlackout    Reason = "blackout" // the change falls in a blackout
+)
+
+// Conflict is one schedule conflict of a change. Time is how long it lasts.
+type Clash struct {
+	Reason    Reason
+	Other     record.ID // the other change; zero for windows and blackouts
+	Asset     record.ID // the affected asset of this change; zero if no asset is involved
+	Touches   record.ID // the same or related asset of the other change
+	Label     string    // the name of the window or blackout
+	Time      time.Duration
+	Overrides bool // true if the change is an emergency, which may proceed if a reason is given
+}
+
+// Window is either a maintenance window, within which changes to its assets must take place, or a blackout, during which they must not.
+type Window struct {
+	Label    string
+	Blackout bool
+	Times    Times
+	Fits     func(record.ID) bool // selects the assets that the window applies to; nil means all
+}
+
+func (w *Window) appliesTo(asset record.ID) bool { return w.Fits == nil || w.Fits(asset) }
+
+// Schedule is the change schedule against which a change is checked for conflicts.
+type Surroundings struct {
+	Others  []Planned
+	Windows []Window
+	// RelatedAssets returns the assets within two relations of an asset, excluding itself. If it is nil, no assets are related.
+	Near func(asset record.ID) []record.ID
+}
+
+// Conflicts returns all conflicts of a change, longest first. A change without dates has none.
+func (s *Surroundings) Clashes(planned *Planned) []Clash {
+	if !planned.hasDates() {
+		return nil
+	}
+	near := map[record.ID]record.ID{} // maps each related asset to the change's own asset
+	for _, asset := range planned.Assets {
+		if s.Near == nil {
+			break
+		}
+		for _, other := range s.Near(asset) {
+			if _, known := near[other]; !known {
+				near[other] = asset
+			}
+		}
+	}
+	var conflicts []Clash
+	for i := range s.Others {
+		other := &s.Others[i]
+		if duration := overlap(planned, other); other.ID != planned.ID && other.hasDates() && duration > 0 {
+			conflicts = append(conflicts, conflictsBetween(planned, other, near, duration)...)
+		}
+	}
+	for i := range s.Windows {
+		conflicts = append(conflicts, s.Windows[i].blackoutConflicts(planned)...)
+	}
+	conflicts = append(conflicts, s.windowConflicts(planned)...)
+	slices.SortStableFunc(conflicts, func(a, b Clash) int { return cmp.Compare(b.Time, a.Time) })
+	return conflicts
+}
+
+// AllConflicts yields, in order of start, the wanted changes that have conflicts. It sweeps the schedule, so each change is compared
+// only with those that overlap it.
+func (s *Surroundings) Clashing(wanted func(*Planned) bool) iter.Seq2[*Planned, []Clash] {
+	return func(yield func(*Planned, []Clash) bool) {
+		all := slices.SortedFunc(slices.Values(s.Others), func(a, b Planned) int { return a.Start.Compare(b.Start) })
+		var running []Planned
+		for i := range all {
+			current := &all[i]
+			running = append(slices.DeleteFunc(running, func(other Planned) bool { return !other.End.After(current.Start) }), *current)
+			if !wanted(current) {
+				continue
+			}
+			later := all[i+1:]
+			during, _ := slices.BinarySearchFunc(later, current.End, func(other Planned, end time.Time) int { return other.Start.Compare(end) })
+			then := Surroundings{Others: slices.Concat(running, later[:during]), Windows: s.Windows, Near: s.Near}
+			if conflicts := then.Clashes(current); len(conflicts) > 0 && !yield(current, conflicts) {
+				return
+			}
+		}
+	}
+}
+
+// overlap returns how long two changes run at the same time. A change that ends when the other starts does not overlap it.
+func overlap(a, b *Planned) time.Duration {
+	from, to := a.Start, a.End
+	if b.Start.After(from) {
+		from = b.Start
+	}
+	if b.End.Before(to) {
+		to = b.End
+	}
+	return max(to.Sub(from), 0)
+}
+
+// conflictsBetween returns the conflicts of two overlapping changes, at most one per reason.
+func conflictsBetween(planned, other *Planned, near map[record.ID]record.ID, duration time.Duration) []Clash {
+	var conflicts []Clash
+	same := slices.IndexFunc(planned.Assets, func(asset record.ID) bool { return slices.Contains(other.Assets, asset) })
+	if same >= 0 {
+		conflicts = append(conflicts, Clash{Reason: SameAsset, Other: other.ID, Asset: planned.Assets[same], Touches: planned.Assets[same], Time: duration})
+	} else {
+		for _, asset := range other.Assets {
+			if own, related := near[asset]; related {
+				conflicts = append(conflicts, Clash{Reason: RelatedAsset, Other: other.ID, Asset: own, Touches: asset, Time: duration})
+				break
+			}
+		}
+	}
+	if planned.Implementer != (record.ID{}) && planned.Implementer == other.Implementer {
+		conflicts = append(conflicts, Clash{Reason: SamePerson, Other: other.ID, Time: duration})
+	}
+	return conflicts
+}
+
+// blackoutConflicts returns a conflict if the window is a blackout that applies to the change and overlaps it.
+func (w *Window) blackoutConflicts(planned *Planned) []Clash {
+	if !w.Blackout {
+		return nil
+	}
+	asset := record.ID{}
+	if at := slices.IndexFunc(planned.Assets, w.appliesTo); at >= 0 {
+		asset = planned.Assets[at]
+	} else if w.Fits != nil {
+		return nil
+	}
+	within := Spans(w.Times.SpansBetween(planned.Start, planned.End)).Length()
+	if within == 0 {
+		return nil
+	}
+	return []Clash{{Reason: InBlackout, Asset: asset, Label: w.Label, Time: within, Overrides: planned.Emergency}}
+}
+
+// windowConflicts returns how long a change runs outside the maintenance windows of its assets. If an asset has several windows, any of
+// them counts.
+func (s *Surroundings) windowConflicts(planned *Planned) []Clash {
+	var conflicts []Clash
+	for _, asset := range planned.Assets {
+		var labels []string
+		var within Spans
+		for i := range s.Windows {
+			if w := &s.Windows[i]; !w.Blackout && w.appliesTo(asset) {
+				labels = append(labels, w.Label)
+				within = append(within, w.Times.SpansBetween(planned.Start, planned.End)...)
+			}
+		}
+		label := strings.Join(labels, ", ")
+		outside := planned.End.Sub(planned.Start) - Joined(within).Length()
+		if len(labels) > 0 && outside > 0 && !slices.ContainsFunc(conflicts, func(c Clash) bool { return c.Label == label }) {
+			conflicts = append(conflicts, Clash{Reason: OutsideWindow, Asset: asset, Label: label, Time: outside, Overrides: planned.Emergency})
+		}
+	}
+	return conflicts
+}
+
+const (
+	slotStep    = 15 * time.Minute
+	slotHorizon = 60 * 24 * time.Hour
+)
+
+// NextFreeSlot returns the first quarter hour after from at which the change could start without conflicts. It returns false if there
+// is none within 60 days.
+func (s *Surroundings) NextFree(planned *Planned, from time.Time) (time.Time, bool) {
+	if !planned.hasDates() {
+		return time.Time{}, false
+	}
+	length := planned.End.Sub(planned.Start)
+	s = s.narrowTo(planned, from, from.Add(slotHorizon+length))
+	for at := from.Truncate(slotStep).Add(slotStep); at.Before(from.Add(slotHorizon)); {
+		moved := *planned
+		moved.Start, moved.End = at, at.Add(length)
+		conflicts := s.Clashes(&moved)
+		if len(conflicts) == 0 {
+			return at, true
+		}
+		at = s.nextCandidate(at, conflicts)
+	}
+	return time.Time{}, false
+}
+
+// narrowTo returns a schedule with only what could conflict with the change between from and to, so that thousands of slots can be
+// tried quickly.
+func (s *Surroundings) narrowTo(planned *Planned, from, to time.Time) *Surroundings {
+	throughout := *planned
+	throughout.Start, throughout.End = from, to
+	conflicting := map[record.ID]bool{}
+	for _, conflict := range s.Clashes(&throughout) {
+		conflicting[conflict.Other] = true
+	}
+	narrowed := &Surroundings{}
+	for _, other := range s.Others {
+		if conflicting[other.ID] {
+			other.Assets = planned.Assets // only the fact that it conflicts matters now, not the reason
+			narrowed.Others = append(narrowed.Others, other)
+		}
+	}
+	for _, window := range s.Windows {
+		window.Times = Spans(window.Times.SpansBetween(from, to))
+		narrowed.Windows = append(narrowed.Windows, window)
+	}
+	return narrowed
+}
+
+// nextCandidate returns the first slot after at that is not before the end of the conflicting changes.
+func (s *Surroundings) nextCandidate(at time.Time, conflicts []Clash) time.Time {
+	next := at.Add(slotStep)
+	for _, conflict := range conflicts {
+		for i := range s.Others {
+			if end := s.Others[i].End; s.Others[i].ID == conflict.Other && end.After(next) {
+				next = end
+			}
+		}
+	}
+	if rest := next.Sub(next.Truncate(slotStep)); rest > 0 {
+		next = next.Add(slotStep - rest)
+	}
+	return next
+}
