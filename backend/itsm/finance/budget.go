@@ -10,17 +10,17 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// Budget is what a service may cost in some months.
+// Budget is the amount that a service may cost over a number of months, with its cost model.
 type Budget struct {
 	ID, Service   record.ID
 	Cents, Hourly int64
-	From          sla.Date // the first of a month
+	From          sla.Date // the first day of a month
 	Months        int
 	Split         string
-	Models        Timeline // Hourly and Split over time
+	Models        Timeline // the hourly rate and allocation method over time
 }
 
-// BudgetOf reads one; it is for a year unless it says otherwise.
+// BudgetOf reads a budget record. The default length is twelve months.
 func BudgetOf(state *record.State, zone *time.Location) Budget {
 	return Budget{
 		ID: state.ID, Service: state.Ref(trait.FieldService), Cents: state.Integer(FieldAmount),
@@ -28,10 +28,10 @@ func BudgetOf(state *record.State, zone *time.Location) Budget {
 	}
 }
 
-// End gives the day after its last.
+// End returns the day after the budget's last day.
 func (b Budget) End() sla.Date { return b.From.AddMonths(b.Months) }
 
-// ModelOn gives the last budget of a service that had begun on a day, with the rate and the split of that day.
+// CostModelOn returns the latest budget of a service that had begun on day, with the hourly rate and allocation method of that day.
 func ModelOn(budgets []Budget, service record.ID, day sla.Date) (model Budget) {
 	for _, b := range budgets {
 		if v, applies := b.Models.On(day); applies && b.Service == service && !day.Before(b.From) && !b.From.Before(model.From) {
@@ -42,7 +42,7 @@ func ModelOn(budgets []Budget, service record.ID, day sla.Date) (model Budget) {
 	return model
 }
 
-// Spending is a budget against what was spent, in cents.
+// Spending compares a budget with actual and forecast cost, in cents.
 type Spending struct {
 	Amount   int64 `json:"amount"`
 	Due      int64 `json:"due" doc:"its share for the months that have begun"`
@@ -51,14 +51,14 @@ type Spending struct {
 	Forecast int64 `json:"forecast" doc:"the actual, what is agreed for the other months, and work and parts at their monthly mean"`
 }
 
-// On holds it against the ledger at the end of a day.
+// SpendingOn compares the budget with the ledger as of the end of day.
 func (b Budget) On(day sla.Date, ledger []Entry) Spending {
 	begun := int64(min(MonthsBetween(b.From, day), b.Months))
 	s := Spending{Amount: b.Cents, Due: Times(b.Cents, big.NewRat(begun, int64(b.Months)))}
-	var running int64
+	var variableCost int64
 	for _, e := range ledger {
-		varies := e.Source == Work || e.Source == Parts
-		if e.Service != b.Service || e.Day.Before(b.From) || !e.Day.Before(b.End()) || varies && day.Before(e.Day) {
+		variable := e.Source == Work || e.Source == Parts
+		if e.Service != b.Service || e.Day.Before(b.From) || !e.Day.Before(b.End()) || variable && day.Before(e.Day) {
 			continue
 		}
 		s.Forecast += e.Cost
@@ -68,10 +68,10 @@ func (b Budget) On(day sla.Date, ledger []Entry) Spending {
 		if !day.Before(e.On) {
 			s.Paid += e.Paid
 		}
-		if varies {
-			running += e.Cost
+		if variable {
+			variableCost += e.Cost
 		}
 	}
-	s.Forecast += Times(running, big.NewRat(int64(b.Months)-begun, max(begun, 1)))
+	s.Forecast += Times(variableCost, big.NewRat(int64(b.Months)-begun, max(begun, 1)))
 	return s
 }

@@ -75,10 +75,11 @@ type Revision struct {
 	Keep bool     // the previous values still apply before it, and go into the billing history
 }
 
-// Revise dates an edit made today that turns before into after; false means that it leaves the input's dates alone. dated says that the
-// edit gives the effective date itself. A date that is not later than the previous one makes the edit a correction.
+// Revise determines the effective date of an edit, made today, that turns before into after. It returns false if the input's dates are
+// unaffected. dated is true if the edit sets the effective date itself. A date that is not later than the previous one makes the edit a
+// correction.
 func (in Input) Revise(before, after Version, dated bool, today sla.Date) (Revision, bool) {
-	changed := in.changed(before, after, !dated && before.From.IsZero() && !in.StartsEmpty)
+	changed := in.changedFields(before, after, !dated && before.From.IsZero() && !in.StartsEmpty)
 	if len(changed) == 0 || before.Archived() && before.From.IsZero() {
 		return Revision{}, false
 	}
@@ -95,8 +96,8 @@ func (in Input) Revise(before, after Version, dated bool, today sla.Date) (Revis
 	return Revision{From: from, Keep: before.From.Before(from)}, true
 }
 
-// changed names the fields that differ. With completing, a first value for an empty field is no change: it was only missing so far.
-func (in Input) changed(before, after Version, completing bool) (changed []string) {
+// changedFields returns the fields that differ. If completing is true, filling in an empty field does not count.
+func (in Input) changedFields(before, after Version, completing bool) (changed []string) {
 	fields := in.Fields
 	if in.End != "" && before.OneOff() {
 		fields = append(slices.Clip(fields), in.Start, in.End)

@@ -1,4 +1,6 @@
-// Package finance says what services cost, against their budgets, and who is charged. Amounts are cents.
+// Package finance computes the cost of services, compares it with their budgets and allocates it to customers. Amounts are in cents.
+//
+// It is the root of the finance area. Operations are in service, routes in httpapi, and module registers the area.
 package finance
 
 import (
@@ -7,33 +9,33 @@ import (
 	"holdfast/backend/itsm/catalog"
 )
 
-// The names of the kinds.
+// Record kinds.
 const (
-	KindBudget  = "budget" // with the cost model of its service for its months
+	KindBudget  = "budget" // also holds its service's cost model for the same months
 	KindExpense = "expense"
 	KindRate    = "exchange_rate"
 )
 
-// Their fields.
+// Field names.
 const (
 	FieldAmount   = "amount"
 	FieldFrom     = "valid_from"
 	FieldMonths   = "for_months"
 	FieldHourly   = "hourly_rate"
 	FieldSplit    = "charged_by"
-	FieldCurrency = "currency" // empty: the organisation's
+	FieldCurrency = "currency" // empty means the organisation's currency
 	FieldPaidOn   = "paid_on"
 	FieldRate     = "unit_worth"
 )
 
-// How a service's cost is split among its customers.
+// Methods of allocating a service's cost to its customers.
 const (
 	Equally   = "equally"
 	ByTickets = "tickets"
 	ByPeople  = "people"
 )
 
-// Kinds gives the definitions of this area.
+// Kinds returns the record kinds of this package.
 func Kinds() []record.Kind {
 	kind := func(name, label string, fields []record.Definition) record.Kind {
 		return trait.Compose(record.Kind{Name: name, Label: label, Shared: true, Title: trait.FieldTitle, Like: catalog.Service, Curated: true, Fields: fields}, trait.Titled)

@@ -12,7 +12,7 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// Where cost comes from.
+// Cost sources.
 const (
 	Contracts = "Contracts"
 	Licences  = "Licences"
@@ -21,18 +21,18 @@ const (
 	Parts     = "Parts"
 )
 
-// MonthsMax bounds what a payment or a budget is for.
+// MaxMonths limits the number of months that a payment or budget covers.
 const MonthsMax = 1200
 
-// Payment is money that goes out on a day.
+// Payment is an amount paid on a particular day.
 type Payment struct {
 	Of       *record.State
 	Source   string
-	Services []record.ID // share it equally; none: it belongs to no service
+	Services []record.ID // the services that share it equally; may be empty
 	Cents    int64
 	Currency string
 	On       sla.Date
-	Months   int // that it is for, from that of On; 0: it is for its day
+	Months   int // the months that it covers, starting with that of On; 0 books it on its day
 	// From and Until limit its lines to the days [From, Until) on which its price applies. Zero means no limit.
 	From, Until sla.Date
 }
@@ -43,46 +43,47 @@ type Entry struct {
 	Service record.ID
 	Day     sla.Date
 	Cost    int64
-	Paid    int64 // the whole of it, in its first line
+	Paid    int64 // the service's whole share of the payment in the first line, 0 in the others
 }
 
-// Split divides an amount: cents rounded down, then one each to the largest remainders, ties to the first. It is nil where all weights are zero.
+// Allocate divides an amount in proportion to the weights with the largest remainder method; ties go to the first. It returns nil if
+// all weights are zero.
 func Split(cents int64, weights []int64) []int64 {
-	var whole int64
+	var total int64
 	for _, weight := range weights {
-		whole += weight
+		total += weight
 	}
-	if whole == 0 {
+	if total == 0 {
 		return nil
 	}
-	parts, rests, order := make([]int64, len(weights)), make([]int64, len(weights)), make([]int, len(weights))
+	parts, remainders, order := make([]int64, len(weights)), make([]int64, len(weights)), make([]int, len(weights))
 	left, sign := cents, int64(cmp.Compare(cents, 0))
 	for i, weight := range weights {
-		parts[i] = cents/whole*weight + cents%whole*weight/whole
-		rests[i], order[i] = cents%whole*weight%whole*sign, i
+		parts[i] = cents/total*weight + cents%total*weight/total
+		remainders[i], order[i] = cents%total*weight%total*sign, i
 		left -= parts[i]
 	}
-	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(rests[b], rests[a]) })
+	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(remainders[b], remainders[a]) })
 	for _, i := range order[:left*sign] {
 		parts[i] += sign
 	}
 	return parts
 }
 
-func evenly(cents int64, parts int) []int64 {
+func allocateEvenly(cents int64, parts int) []int64 {
 	return Split(cents, slices.Repeat([]int64{1}, min(max(parts, 1), MonthsMax)))
 }
 
-// Times gives an amount times a factor, to the cent, halves away from zero.
+// MultiplyCents multiplies an amount by a factor and rounds to the cent, halves away from zero.
 func Times(cents int64, factor *big.Rat) int64 {
-	product, _ := strconv.ParseInt(new(big.Rat).Mul(big.NewRat(cents, 1), factor).FloatString(0), 10, 64) // beyond the range it is its end
+	product, _ := strconv.ParseInt(new(big.Rat).Mul(big.NewRat(cents, 1), factor).FloatString(0), 10, 64) // saturates on overflow
 	return product
 }
 
-// FirstOfMonth gives that of a day's month.
+// FirstOfMonth returns the first day of the month that contains day.
 func FirstOfMonth(day sla.Date) sla.Date { return day.Add(1 - day.Day) }
 
-// MonthsBetween gives how many months begin from one day up to another, that included, counted from the first's day of the month.
+// MonthsBetween returns how many monthly periods, counted from first, begin on or before last.
 func MonthsBetween(first, last sla.Date) int {
 	months := 12*(last.Year-first.Year) + int(last.Month-first.Month)
 	if !last.Before(first.AddMonths(months)) {
@@ -91,18 +92,18 @@ func MonthsBetween(first, last sla.Date) int {
 	return max(months, 0)
 }
 
-// Rate is what one of a currency is worth from a day on.
+// Rate is an exchange rate: the value of one unit of a currency from a given day.
 type Rate struct {
 	Currency, Worth string
 	From            sla.Date
 }
 
-var decimal = regexp.MustCompile(`^\d{1,9}([.,]\d{1,12})?$`)
+var decimalPattern = regexp.MustCompile(`^\d{1,9}([.,]\d{1,12})?$`)
 
 // IsRate reports whether a text is an exchange rate: digits with a decimal point or comma, and no thousands separators.
-func IsRate(text string) bool { return decimal.MatchString(text) }
+func IsRate(text string) bool { return decimalPattern.MatchString(text) }
 
-// rateOn gives the newest that holds on a day; nil: none does, or it is no number.
+// rateOn returns the latest exchange rate that applies on day, or nil if there is none or it is not a number.
 func rateOn(rates []Rate, currency string, day sla.Date) *big.Rat {
 	var newest Rate
 	for _, rate := range rates {
@@ -117,7 +118,8 @@ func rateOn(rates []Rate, currency string, day sla.Date) *big.Rat {
 	return worth
 }
 
-// Ledger gives the lines of the days [from, to). A payment is changed at the rate of its day; those without one are left out, and named.
+// Ledger returns the ledger entries for the days [from, to). A payment in a foreign currency is converted at the rate of its day.
+// Payments without a rate are left out and returned as unrated.
 func Ledger(payments []Payment, currency string, rates []Rate, from, to sla.Date) (entries []Entry, unrated []*Payment) {
 	for i := range payments {
 		p := &payments[i]
@@ -142,8 +144,8 @@ func Ledger(payments []Payment, currency string, rates []Rate, from, to sla.Date
 			}
 			cents = Times(cents, rate)
 		}
-		for k, paid := range evenly(cents, len(p.Services)) {
-			for month, cost := range evenly(paid, p.Months) {
+		for k, paid := range allocateEvenly(cents, len(p.Services)) {
+			for month, cost := range allocateEvenly(paid, p.Months) {
 				if day := first.AddMonths(month); !day.Before(from) && day.Before(to) {
 					entries = append(entries, Entry{p, cmp.Or(p.Services[k:]...), day, cost, paid})
 				}

@@ -5,7 +5,6 @@ import (
 	"testing"
 )
 
-// Cases 23 and 24.
 func TestSplit(t *testing.T) {
 	equal := []int64{1, 1, 1}
 	got := fmt.Sprint(Split(100000, equal), Split(-1000, equal), Split(123456, []int64{47, 31, 22}), Split(1, []int64{0, 0}))

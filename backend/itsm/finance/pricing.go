@@ -18,8 +18,8 @@ type Priced struct {
 	Prices, Services Timeline
 }
 
-// Payments returns what it costs until a day. Each run of months with the same price and services gives payments of its own, limited to
-// those months, so that a change leaves the months before it as they were to the cent.
+// Payments returns the payments up to until. Each run of months with the same price and services yields its own payments, limited to
+// those months, so that an edit leaves earlier months unchanged to the cent.
 func (p Priced) Payments(until sla.Date, zone *time.Location) (payments []Payment) {
 	var starts []sla.Date
 	for _, v := range slices.Concat(p.Prices, p.Services) {

@@ -15,15 +15,15 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// Version is the values of an input from a day on. Sets and days are kept as text, so that they read the same in every
-// time zone and export.
+// Version holds the values of an input from a given day. Sets and dates are stored as text, so that they read the same in every time
+// zone and export.
 type Version struct {
 	From    sla.Date  // zero: from the beginning
 	Entered time.Time // when the effective date was entered
 	Values  map[string]record.Value
 }
 
-// The names in an entry of the billing history, beside those of the input's fields.
+// Keys in a billing history entry, in addition to the input's fields.
 const (
 	itemInput   = "input"
 	itemOrder   = "order"
@@ -31,7 +31,7 @@ const (
 	itemEntered = "entered"
 )
 
-// Current returns what a record says now. services are those that it is linked with.
+// Current returns the version that a record's fields hold now. services are the services that it is linked with.
 func (in Input) Current(state *record.State, services []record.ID, zone *time.Location) Version {
 	day := func(field string) sla.Date {
 		if len(state.Shown(field)) == 0 {
@@ -65,7 +65,7 @@ func (in Input) Current(state *record.State, services []record.ID, zone *time.Lo
 	return v
 }
 
-// Entry encodes a version as the next entry of a record's billing history.
+// HistoryEntry encodes a version as the next entry of a record's billing history.
 func (in Input) Entry(state *record.State, v Version) record.Value {
 	named := maps.Clone(v.Values)
 	named[itemInput], named[itemEntered] = record.Text(in.Date), record.Integer(v.Entered.UnixMilli())
@@ -77,7 +77,7 @@ func (in Input) Entry(state *record.State, v Version) record.Value {
 	return record.Named(named)
 }
 
-// Earlier returns the versions in a record's billing history, in the order in which they were replaced.
+// PastVersions returns the versions in a record's billing history, in the order in which they were replaced.
 func (in Input) Earlier(state *record.State) (versions []Version) {
 	for _, item := range state.Fields[trait.FieldBillingHistory].Items {
 		if v := (Version{Values: item.Value.AsNamed()}); v.Text(itemInput) == in.Date {
@@ -120,7 +120,9 @@ func (v Version) Refs(field string) (ids []record.ID) {
 func (v Version) Archived() bool { return v.Values[record.FieldArchived].AsFlag() }
 
 // OneOff reports whether the price is for the whole term.
-func (v Version) OneOff() bool { return monthsOf(contract.Period(v.Text(contract.FieldPeriod))) == 0 }
+func (v Version) OneOff() bool {
+	return periodMonths(contract.Period(v.Text(contract.FieldPeriod))) == 0
+}
 
 // Timeline is the versions of an input that apply, in the order of their effective dates.
 type Timeline []Version

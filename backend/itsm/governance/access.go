@@ -10,14 +10,14 @@ import (
 	"holdfast/backend/service/approval"
 )
 
-// A right that people can have, one person's access by it, and a review of many.
+// Record kinds: an access right, its grant to one person, and an access review campaign.
 const (
 	KindRight    = "access_right"
 	KindGrant    = "access"
 	KindCampaign = "access_review"
 )
 
-// Their fields.
+// Fields of these kinds.
 const (
 	FieldExcludes    = "excludes"
 	FieldHolder      = "access_holder"
@@ -29,7 +29,7 @@ const (
 	FieldAnswers     = "review_answers"
 )
 
-// States of an access.
+// States of a grant.
 const (
 	Requested = "requested"
 	Approved  = "approved"
@@ -39,19 +39,19 @@ const (
 	Revoked   = "revoked"
 )
 
-// Answers in a review, and why else an access ends.
+// Answers in an access review, followed by the other reasons for ending a grant.
 const (
 	Keep       = "keep"
 	Change     = "change"
-	TakeAway   = "take_away"
+	Revoke     = "take_away"
 	Unanswered = "unanswered"
 	Expired    = "expired"
-	Left       = "left"
+	HolderLeft = "left"
 )
 
 func accessKinds() []record.Kind {
 	return []record.Kind{
-		owned(record.Kind{Name: KindRight, Label: "Access right", Fields: []record.Definition{
+		ownedKind(record.Kind{Name: KindRight, Label: "Access right", Fields: []record.Definition{
 			{Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
 			{Name: FieldAsset, Label: "Asset", Rule: record.RuleRegister, Type: record.TypeRef, Target: asset.Asset, Facet: true},
 			{Name: trait.FieldTeam, Label: "Team", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Team},
@@ -68,26 +68,26 @@ func accessKinds() []record.Kind {
 			{Name: FieldRevokeProof, Label: "Proof that it was taken away", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldEnding, Label: "Why it ends", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
 				{Key: Expired, Label: "Expired"},
-				{Key: Left, Label: "The person has left"},
-				{Key: TakeAway, Label: "Decided in a review"},
+				{Key: HolderLeft, Label: "The person has left"},
+				{Key: Revoke, Label: "Decided in a review"},
 				{Key: Unanswered, Label: "Unanswered in a review"},
 			}},
 			{Name: FieldCampaigns, Label: "Access reviews", Rule: record.RuleSet, Type: record.TypeRef, Target: KindCampaign, Filter: true},
 			{Name: FieldAnswers, Label: "Answers in reviews", Rule: record.RuleList, Type: record.TypeEntry},
 		}}, trait.Numbered, trait.Staged, trait.Discussed, trait.Approved, trait.Linked),
-		owned(record.Kind{Name: KindCampaign, Label: "Access review", Fields: []record.Definition{
+		ownedKind(record.Kind{Name: KindCampaign, Label: "Access review", Fields: []record.Definition{
 			{Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
 			{Name: trait.FieldDueOn, Label: "Due on", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
 		}}, trait.Staged),
 	}
 }
 
-// UsualApproval says who decides on an access where the configuration does not.
+// DefaultApproval returns the approval policy for access requests that applies if none is configured: the owner of the right decides.
 func UsualApproval() *approval.Policy {
 	return &approval.Policy{Groups: []approval.Asked{{Label: "Owner of the right", Owner: true, Quorum: approval.Any}}}
 }
 
-func accessLifecycles() []workflow.Definition {
+func accessWorkflows() []workflow.Definition {
 	return []workflow.Definition{{
 		Kind: KindGrant,
 		States: []workflow.State{
@@ -100,8 +100,8 @@ func accessLifecycles() []workflow.Definition {
 			{Key: Cancelled, Label: "Cancelled", Phase: workflow.Closed},
 		},
 		Transitions: []workflow.Transition{
-			{From: Requested, To: Approved, Label: "Approve", Roles: deciders},
-			{From: Requested, To: Rejected, Label: "Reject", Roles: deciders},
+			{From: Requested, To: Approved, Label: "Approve", Roles: approverRoles},
+			{From: Requested, To: Rejected, Label: "Reject", Roles: approverRoles},
 			{From: Requested, To: Cancelled, Label: "Cancel"},
 			{From: Approved, To: Granted, Label: "It is granted", Required: []string{FieldGrantProof}},
 			{From: Approved, To: Cancelled, Label: "Cancel"},

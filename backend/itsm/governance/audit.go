@@ -9,28 +9,28 @@ import (
 	"holdfast/backend/engine/workflow"
 )
 
-// An audit, and what it found.
+// Record kinds: an audit and its findings.
 const (
 	KindAudit   = "audit"
 	KindFinding = "finding"
 )
 
-// Their fields.
+// Fields of these kinds.
 const (
-	FieldAuditor = "auditor"
-	FieldFrom    = "audited_from"
-	FieldUntil   = "audited_until"
-	FieldSampled = "sample_lists"
-	FieldSize    = "sample_size"
-	FieldSeed    = "sample_seed"
-	FieldAudit   = "of_audit"
-	FieldGrade   = "finding_grade"
-	FieldRemedy  = "remedy"
+	FieldAuditor     = "auditor"
+	FieldFrom        = "audited_from"
+	FieldUntil       = "audited_until"
+	FieldSampled     = "sample_lists"
+	FieldSize        = "sample_size"
+	FieldSeed        = "sample_seed"
+	FieldAudit       = "of_audit"
+	FieldGrade       = "finding_grade"
+	FieldRemediation = "remedy"
 )
 
 func auditKinds() []record.Kind {
 	return []record.Kind{
-		owned(record.Kind{Name: KindAudit, Label: "Audit", Prefix: "AUD", Fields: []record.Definition{
+		ownedKind(record.Kind{Name: KindAudit, Label: "Audit", Prefix: "AUD", Fields: []record.Definition{
 			{Name: FieldAuditor, Label: "Auditor", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
 			{Name: FieldFrom, Label: "First day audited", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
 			{Name: FieldUntil, Label: "Last day audited", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Required: true},
@@ -39,7 +39,7 @@ func auditKinds() []record.Kind {
 			{Name: FieldSize, Label: "Size of each sample", Rule: record.RuleRegister, Type: record.TypeInteger},
 			{Name: FieldSeed, Label: "Seed of the samples", Rule: record.RuleRegister, Type: record.TypeText},
 		}}, trait.Staged, trait.Reviewed),
-		owned(record.Kind{Name: KindFinding, Label: "Finding", Prefix: "FND", Like: likeTickets, Fields: []record.Definition{
+		ownedKind(record.Kind{Name: KindFinding, Label: "Finding", Prefix: "FND", Like: likeTickets, Fields: []record.Definition{
 			{Name: FieldAudit, Label: "Audit", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindAudit, Required: true, Facet: true},
 			{Name: FieldControl, Label: "Control", Rule: record.RuleRegister, Type: record.TypeRef, Target: KindControl, Facet: true},
 			{Name: FieldGrade, Label: "Grade", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
@@ -48,12 +48,12 @@ func auditKinds() []record.Kind {
 				{Key: "observation", Label: "Observation"},
 			}},
 			{Name: trait.FieldDueOn, Label: "Due on", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true},
-			{Name: FieldRemedy, Label: "How it was mended", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
+			{Name: FieldRemediation, Label: "How it was mended", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
 		}}, trait.Staged),
 	}
 }
 
-func auditLifecycles() []workflow.Definition {
+func auditWorkflows() []workflow.Definition {
 	const open = "open"
 	return []workflow.Definition{{
 		Kind: KindAudit,
@@ -73,28 +73,29 @@ func auditLifecycles() []workflow.Definition {
 		Kind: KindFinding,
 		States: []workflow.State{
 			{Key: open, Label: "Open", Phase: workflow.Open, Initial: true},
-			{Key: Closed, Label: "Closed", Phase: workflow.Closed, Required: []string{FieldRemedy}, TasksDone: workflow.AllTasks},
+			{Key: Closed, Label: "Closed", Phase: workflow.Closed, Required: []string{FieldRemediation}, TasksDone: workflow.AllTasks},
 		},
 		Transitions: []workflow.Transition{{From: open, To: Closed, Label: "Close"}, {From: Closed, To: open, Label: "Reopen"}},
 	}}
 }
 
-// The size of a sample where an audit names none, and at most.
+// The default and maximum size of an audit sample.
 const (
 	UsualSample = 10
 	SampleMax   = 500
 )
 
-// Draw gives the numbers with the lowest SHA-256 of "seed:number", so that anybody can draw the same without Holdfast.
+// DrawSample returns the size record numbers with the lowest SHA-256 of "seed:number", so that anybody can reproduce the sample without
+// Holdfast.
 func Draw(seed string, numbers []string, size int) (drawn []string) {
-	lots := make([]string, len(numbers))
+	hashed := make([]string, len(numbers))
 	for i, number := range numbers {
 		sum := sha256.Sum256([]byte(seed + ":" + number))
-		lots[i] = string(sum[:]) + number
+		hashed[i] = string(sum[:]) + number
 	}
-	slices.Sort(lots)
-	for _, lot := range lots[:max(min(size, len(lots)), 0)] {
-		drawn = append(drawn, lot[sha256.Size:])
+	slices.Sort(hashed)
+	for _, entry := range hashed[:max(min(size, len(hashed)), 0)] {
+		drawn = append(drawn, entry[sha256.Size:])
 	}
 	return drawn
 }

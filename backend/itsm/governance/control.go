@@ -9,31 +9,31 @@ import (
 	"holdfast/backend/itsm/reporting"
 )
 
-// A control, and one test of it with its files.
+// Record kinds: a control, and the evidence of one test of it.
 const (
 	KindControl  = "control"
 	KindEvidence = "evidence"
 )
 
-// Their fields.
+// Fields of these kinds.
 const (
-	FieldServes     = "serves" // numbers in frameworks
-	FieldMethod     = "test_method"
-	FieldMonths     = "test_months"
-	FieldLevel      = "maturity"
-	FieldAim        = "maturity_aim"
-	FieldLowers     = "lowers"
-	FieldSteps      = "lowers_steps"
-	FieldIndicator  = "indicator"
-	FieldEmptyList  = "empty_list"
-	FieldNoted      = "noted_result" // written by the leader when it turns
-	FieldControl    = "of_control"
-	FieldResult     = "test_result"
-	FieldTestedOn   = "tested_on"
-	FieldValidUntil = "valid_until"
+	FieldRequirements       = "serves" // the numbers of the framework requirements that it addresses
+	FieldMethod             = "test_method"
+	FieldTestIntervalMonths = "test_months"
+	FieldLevel              = "maturity"
+	FieldAim                = "maturity_aim"
+	FieldReduces            = "lowers"
+	FieldReductionSteps     = "lowers_steps"
+	FieldIndicator          = "indicator"
+	FieldEmptyList          = "empty_list"
+	FieldNoted              = "noted_result" // written by the leader whenever the control starts to pass or fail
+	FieldControl            = "of_control"
+	FieldResult             = "test_result"
+	FieldTestedOn           = "tested_on"
+	FieldValidUntil         = "valid_until"
 )
 
-// The results of a test.
+// Test results.
 const (
 	Passed = "passed"
 	Failed = "failed"
@@ -44,22 +44,22 @@ func controlKinds() []record.Kind {
 	for level, label := range []string{"0 Absent", "1 Ad hoc", "2 Practised", "3 Defined", "4 Measured", "5 Improving"} {
 		levels = append(levels, record.Choice{Key: strconv.Itoa(level), Label: label})
 	}
-	for _, one := range Indicators() {
-		checks = append(checks, record.Choice{Key: one.Key, Label: one.Label})
+	for _, indicator := range Indicators() {
+		checks = append(checks, record.Choice{Key: indicator.Key, Label: indicator.Label})
 	}
 	results := []record.Choice{{Key: Passed, Label: "Passed"}, {Key: Failed, Label: "Not passed"}}
 	return []record.Kind{
-		owned(record.Kind{Name: KindControl, Label: "Control", Prefix: "CTL", Fields: slices.Concat([]record.Definition{
-			{Name: FieldServes, Label: "Serves", Rule: record.RuleSet, Type: record.TypeText, Searchable: true},
+		ownedKind(record.Kind{Name: KindControl, Label: "Control", Prefix: "CTL", Fields: slices.Concat([]record.Definition{
+			{Name: FieldRequirements, Label: "Serves", Rule: record.RuleSet, Type: record.TypeText, Searchable: true},
 			{Name: FieldMethod, Label: "How it is tested", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
-			{Name: FieldMonths, Label: "Months between tests", Rule: record.RuleRegister, Type: record.TypeInteger},
+			{Name: FieldTestIntervalMonths, Label: "Months between tests", Rule: record.RuleRegister, Type: record.TypeInteger},
 			{Name: FieldLevel, Label: "Level now", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Choices: levels},
 			{Name: FieldAim, Label: "Level aimed at", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: levels},
-			{Name: FieldLowers, Label: "Lowers a risk’s", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
+			{Name: FieldReduces, Label: "Lowers a risk’s", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
 				{Key: FieldLikelihood, Label: "Likelihood"},
 				{Key: FieldImpact, Label: "Impact"},
 			}},
-			{Name: FieldSteps, Label: "Lowers by steps", Rule: record.RuleRegister, Type: record.TypeInteger},
+			{Name: FieldReductionSteps, Label: "Lowers by steps", Rule: record.RuleRegister, Type: record.TypeInteger},
 			{Name: FieldIndicator, Label: "Live evidence", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: checks},
 			{Name: FieldEmptyList, Label: "List that must be empty", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldNoted, Label: "Result as last noted", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: results},

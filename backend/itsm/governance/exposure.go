@@ -11,7 +11,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Exposure is a place on the heat map.
+// Exposure is a position on the risk heat map.
 type Exposure struct {
 	Likelihood int    `json:"likelihood" doc:"1 to 5; 0: not rated"`
 	Impact     int    `json:"impact"`
@@ -19,32 +19,32 @@ type Exposure struct {
 	Band       string `json:"band" enum:"unrated,low,moderate,high,critical"`
 }
 
-// Exposed gives score and band of a likelihood and an impact.
+// NewExposure computes the score and band for a likelihood and an impact.
 func Exposed(likelihood, impact int) Exposure {
 	score := likelihood * impact
 	band, _ := slices.BinarySearch([]int{0, 4, 9, 15}, score)
 	return Exposure{likelihood, impact, score, []string{"unrated", "low", "moderate", "high", "critical"}[band]}
 }
 
-// ExposureOf gives how a risk or an alternative is rated.
+// ExposureOf returns the rating stored in a risk (its inherent risk) or in a treatment alternative.
 func ExposureOf(state *record.State) Exposure {
 	step := func(field string) int {
-		number, _ := strconv.Atoi(state.Text(field)) // empty is not rated
+		number, _ := strconv.Atoi(state.Text(field)) // an empty field yields 0, meaning not rated
 		return number
 	}
 	return Exposed(step(FieldLikelihood), step(FieldImpact))
 }
 
-// After gives what is left after an alternative. What that does not say stays.
+// AfterTreatment returns the residual risk after a treatment alternative. Ratings that the alternative leaves empty are unchanged.
 func (e Exposure) After(alternative *record.State) Exposure {
-	said := ExposureOf(alternative)
-	return Exposed(cmp.Or(said.Likelihood, e.Likelihood), cmp.Or(said.Impact, e.Impact))
+	treated := ExposureOf(alternative)
+	return Exposed(cmp.Or(treated.Likelihood, e.Likelihood), cmp.Or(treated.Impact, e.Impact))
 }
 
-// Lowered gives it under a control that holds.
+// AfterControl returns the residual risk under an effective control.
 func (e Exposure) Lowered(control *record.State) Exposure {
-	steps := int(min(max(control.Integer(FieldSteps), 1), 4))
-	switch lowers := control.Text(FieldLowers); {
+	steps := int(min(max(control.Integer(FieldReductionSteps), 1), 4))
+	switch lowers := control.Text(FieldReduces); {
 	case e.Score > 0 && lowers == FieldLikelihood:
 		return Exposed(max(e.Likelihood-steps, 1), e.Impact)
 	case e.Score > 0 && lowers == FieldImpact:
@@ -55,25 +55,26 @@ func (e Exposure) Lowered(control *record.State) Exposure {
 
 var ambiguousNumber = regexp.MustCompile(`^\s*[1-9]\d{0,2}[.,]\d{3}\s*$`)
 
-// Rate reads how often in a year something happens, from 0 to 100,000, with a point or a comma. It refuses "1,000" and
-// "1.000", which mean one in one language and a thousand in the other.
-func Rate(written string) (float64, bool) {
-	if ambiguousNumber.MatchString(written) {
+// ParseAnnualRate parses an annual rate of occurrence from 0 to 100,000, with a decimal point or comma. It rejects "1,000" and "1.000",
+// which mean one in one language and a thousand in another.
+func Rate(text string) (float64, bool) {
+	if ambiguousNumber.MatchString(text) {
 		return 0, false
 	}
-	rate, err := strconv.ParseFloat(strings.Replace(strings.TrimSpace(written), ",", ".", 1), 64)
+	rate, err := strconv.ParseFloat(strings.Replace(strings.TrimSpace(text), ",", ".", 1), 64)
 	return rate, err == nil && rate >= 0 && rate <= 100_000
 }
 
-// Yearly gives the cents that an alternative and the losses that it leaves cost in a year; nil without a loss or a rate.
-func Yearly(risk, after *record.State) *int64 {
-	loss := after.Shown(FieldLoss)
+// AnnualCost returns, in cents, the annual cost of a treatment alternative plus the annual loss expectancy that remains. It is nil if
+// the loss or the rate is unknown.
+func Yearly(risk, alternative *record.State) *int64 {
+	loss := alternative.Shown(FieldLoss)
 	if len(loss) == 0 {
 		loss = risk.Shown(FieldLoss)
 	}
-	rate, known := Rate(cmp.Or(after.Text(FieldRate), risk.Text(FieldRate)))
+	rate, known := Rate(cmp.Or(alternative.Text(FieldRate), risk.Text(FieldRate)))
 	if !known || len(loss) == 0 {
 		return nil
 	}
-	return new(after.Integer(FieldCost) + int64(math.Round(float64(loss.AsInteger())*rate)))
+	return new(alternative.Integer(FieldCost) + int64(math.Round(float64(loss.AsInteger())*rate)))
 }

@@ -7,55 +7,57 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Framework is a list of what an organisation should see to.
+// Framework is a list of requirements, such as ITIL, COBIT or ISO 27001.
 type Framework struct {
 	Key     string        `yaml:"-"`
 	Label   string        `yaml:"label"`
 	Entries []Requirement `yaml:"entries"`
 }
 
-// Requirement is one entry of it.
+// Requirement is one practice, objective or control of a framework.
 type Requirement struct {
 	Number    string   `yaml:"number"`
 	Title     string   `yaml:"title"`
 	German    string   `yaml:"title_de"`
-	Tier      string   `yaml:"tier"` // how far Holdfast serves it
+	Tier      string   `yaml:"tier"` // how far Holdfast supports it; see Tiers
 	Indicator string   `yaml:"indicator"`
-	Kinds     []string `yaml:"kinds"` // of the records that serve it
+	Kinds     []string `yaml:"kinds"` // the kinds of record that support it
 }
 
-// Tiers gives how far Holdfast can serve a requirement: three for practices, three for objectives and controls.
+// Tiers returns the levels at which Holdfast can support a requirement: three for practices, then three for objectives and controls.
 func Tiers() []string {
 	return []string{"core", "supporting", "linked", "data", "register", "reference"}
 }
 
-// Laid gives frameworks with one more. Where its key is there, its entries take the place of those with their numbers, or are added.
-func Laid(frameworks []Framework, over Framework) []Framework {
-	at := slices.IndexFunc(frameworks, func(f Framework) bool { return f.Key == over.Key })
+// MergeFramework adds a framework to a list. If the list already has its key, its entries replace those with the same number, and the
+// others are appended.
+func Laid(frameworks []Framework, overlay Framework) []Framework {
+	at := slices.IndexFunc(frameworks, func(f Framework) bool { return f.Key == overlay.Key })
 	if at < 0 {
-		return append(frameworks, over)
+		return append(frameworks, overlay)
 	}
 	entries := slices.Clone(frameworks[at].Entries)
-	for _, entry := range over.Entries {
+	for _, entry := range overlay.Entries {
 		if i := slices.IndexFunc(entries, func(r Requirement) bool { return r.Number == entry.Number }); i >= 0 {
 			entries[i] = entry
 		} else {
 			entries = append(entries, entry)
 		}
 	}
-	frameworks[at] = Framework{over.Key, over.Label, entries}
+	frameworks[at] = Framework{overlay.Key, overlay.Label, entries}
 	return frameworks
 }
 
-// Means reports whether what a control says that it serves is a number of this framework: A.8.32, 8.32, or iso27001:A.8.32 where two share a number.
+// MatchesNumber reports whether a reference written in a control denotes a requirement number of this framework. It accepts A.8.32,
+// 8.32 and, where frameworks share a number, iso27001:A.8.32.
 func (f *Framework) Means(written, number string) bool {
-	plain := func(text string) string {
+	normalize := func(text string) string {
 		return strings.TrimPrefix(strings.TrimPrefix(strings.ToLower(strings.ReplaceAll(text, " ", "")), f.Key+":"), "a.")
 	}
-	return plain(written) == plain(number)
+	return normalize(written) == normalize(number)
 }
 
-// Served gives the numbers that a control names, also where several were typed as one.
+// RequirementNumbers returns the requirement numbers that a control lists, splitting entries at commas and semicolons.
 func Served(control *record.State) []string {
-	return strings.FieldsFunc(strings.Join(control.Texts(FieldServes), ","), func(r rune) bool { return r == ',' || r == ';' })
+	return strings.FieldsFunc(strings.Join(control.Texts(FieldRequirements), ","), func(r rune) bool { return r == ',' || r == ';' })
 }

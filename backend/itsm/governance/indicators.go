@@ -5,16 +5,17 @@ import (
 	"strings"
 )
 
-// Indicator is a claim that the daily work proves or refutes.
+// Indicator is an automated control test that is evaluated against operational records.
 type Indicator struct {
 	Key, Label string
-	// Of lists what it is about, as a kind and its filters; Failing those that refute it. Without Failing, each record is looked into.
+	// Population is the list of tested records, as a kind and filters, and Failing lists those that fail. Without Failing, each record
+	// is examined individually.
 	Of, Failing string
-	// Expected lists the records that should be among Of. Those that are not lack the data to be judged.
+	// Expected lists the records that should be in Population. Those that are not lack the data for a verdict.
 	Expected string
 	// Class narrows Expected to an asset class and its subclasses, if the site has that class.
 	Class string
-	// Figure stands in place of both. It has to reach Target, in percent, over 90 days.
+	// Metric replaces the lists. It must reach Target, in percent, over 90 days.
 	Figure string
 	Target int
 }
@@ -22,7 +23,7 @@ type Indicator struct {
 // anyDay is the filter value for a date that is filled in.
 const anyDay = "1971-01-01.."
 
-// Indicators gives all that there are.
+// Indicators returns all indicators.
 func Indicators() []Indicator {
 	return []Indicator{
 		{Key: "changes_approved", Label: "Changes of the last 90 days were approved", Of: "change status:closed closed_at:today-90.."},
@@ -68,18 +69,18 @@ func Indicators() []Indicator {
 	}
 }
 
-// IndicatorKeys gives their keys.
+// IndicatorKeys returns the keys of all indicators.
 func IndicatorKeys() (keys []string) {
-	for _, one := range Indicators() {
-		keys = append(keys, one.Key)
+	for _, indicator := range Indicators() {
+		keys = append(keys, indicator.Key)
 	}
 	return keys
 }
 
-var filterBegins = regexp.MustCompile(`\s+([\w.]+)[:=]`)
+var filterStart = regexp.MustCompile(`\s+([\w.]+)[:=]`)
 
-// ReadList takes apart a list as people write it: incident priority:1 team:Service desk.
-func ReadList(written string) (kind string, filters []string) {
-	parts := strings.Split(filterBegins.ReplaceAllString(strings.TrimSpace(written), "\n$1:"), "\n")
+// ParseListQuery splits a list query such as "incident priority:1 team:Service desk" into its kind and filters.
+func ReadList(query string) (kind string, filters []string) {
+	parts := strings.Split(filterStart.ReplaceAllString(strings.TrimSpace(query), "\n$1:"), "\n")
 	return strings.ToLower(parts[0]), parts[1:]
 }

@@ -1,4 +1,7 @@
-// Package governance holds the rules of risks, controls, access, audits, policies and privacy.
+// Package governance defines the records and rules of governance, risk and compliance: risks, controls and their evidence, frameworks,
+// access reviews, audits, policies and privacy.
+//
+// It is the root of the governance area. Operations are in service, routes in httpapi, and module registers the area.
 package governance
 
 import (
@@ -13,7 +16,7 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// Kinds gives the definitions of this area. They hold for the whole organisation.
+// Kinds returns the record kinds of this package. All are shared by the whole organisation.
 func Kinds() []record.Kind {
 	kinds := slices.Concat(riskKinds(), controlKinds(), accessKinds(), auditKinds(), policyKinds(), privacyKinds())
 	for i := range kinds {
@@ -23,12 +26,12 @@ func Kinds() []record.Kind {
 	return kinds
 }
 
-// Lifecycles gives those of this area.
+// Workflows returns the workflows of this package.
 func Lifecycles() []workflow.Definition {
-	return slices.Concat(riskLifecycles(), accessLifecycles(), auditLifecycles(), privacyLifecycles())
+	return slices.Concat(riskWorkflows(), accessWorkflows(), auditWorkflows(), privacyWorkflows())
 }
 
-// States that several kinds have.
+// States that several kinds share.
 const (
 	Planned   = "planned"
 	UnderWay  = "under_way"
@@ -36,13 +39,14 @@ const (
 	Cancelled = "cancelled"
 )
 
-// likeTickets gives technicians the rights in a kind. The others are for whoever edits services.
+// likeTickets gives a kind the permissions of tickets, so that technicians can edit it. The other kinds have the permissions of
+// services.
 const likeTickets = "ticket"
 
-var deciders = []string{"service-owner", "service-manager", "administrator"}
+var approverRoles = []string{"service-owner", "service-manager", "administrator"}
 
-// owned composes a kind that somebody answers for.
-func owned(kind record.Kind, more ...record.Trait) record.Kind {
+// ownedKind adds the traits of a kind that has an owner, and numbering if it has a prefix.
+func ownedKind(kind record.Kind, more ...record.Trait) record.Kind {
 	traits := []record.Trait{trait.Titled, trait.Owned, trait.Discussed, trait.Linked}
 	if kind.Prefix != "" {
 		traits = slices.Insert(traits, 0, trait.Numbered)
@@ -50,7 +54,7 @@ func owned(kind record.Kind, more ...record.Trait) record.Kind {
 	return trait.Compose(kind, append(traits, more...)...)
 }
 
-// DayOf gives the midnight at which the day in a field begins; zero where it is empty.
+// DayOf returns the midnight at which the date in a field begins, or zero if the field is empty.
 func DayOf(state *record.State, field string, zone *time.Location) time.Time {
 	if at := state.Time(field); !at.IsZero() {
 		return sla.DateMeant(at, zone).Midnight(zone)
@@ -58,10 +62,11 @@ func DayOf(state *record.State, field string, zone *time.Location) time.Time {
 	return time.Time{}
 }
 
-// IsOver reports whether a day has ended. No day never does.
+// HasDayEnded reports whether a day has ended by now. It is false for the zero time.
 func IsOver(day, now time.Time) bool { return !day.IsZero() && !now.Before(day.AddDate(0, 0, 1)) }
 
-// TakesPart reports whether a mutation is an answer that anybody may be asked for, whatever their role.
+// IsParticipantMutation reports whether a mutation answers an access review or acknowledges a policy, which anybody may be asked to do
+// regardless of role.
 func TakesPart(kind string, m *record.Mutation) bool {
 	return m.Op == record.OpAppend && (kind == KindGrant && m.Field == FieldAnswers || kind == KindPolicy && m.Field == FieldReadings)
 }

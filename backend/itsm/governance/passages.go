@@ -12,21 +12,21 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// Passage is a value of a record, an entry of one of its lists, or all members of a set of texts: what is removed in one piece.
+// Passage is the unit of erasure: one field value, one list entry, or all members of a set of texts.
 type Passage struct {
 	Field *record.Definition
 	Item  record.ID // zero outside of lists
 	Value record.Value
-	By    record.ID // of an entry
+	By    record.ID // the author, for a list entry
 }
 
-// Passages goes through all that a record holds now.
+// Passages returns all current content of a record.
 func Passages(kind *record.Kind, state *record.State) (all []Passage) {
 	for i := range kind.Fields {
 		definition := &kind.Fields[i]
 		field := state.Fields[definition.Name]
-		for _, held := range field.Values {
-			all = append(all, Passage{Field: definition, Value: held.Value})
+		for _, stored := range field.Values {
+			all = append(all, Passage{Field: definition, Value: stored.Value})
 		}
 		if definition.Type == record.TypeText && len(field.Elements) > 0 {
 			all = append(all, Passage{Field: definition, Value: record.Text(strings.Join(state.Texts(definition.Name), ", "))})
@@ -42,7 +42,7 @@ func Passages(kind *record.Kind, state *record.State) (all []Passage) {
 	return all
 }
 
-// Text gives its words; "" where it has none, or they are removed.
+// Text returns the passage's text, or "" if it has none or has been erased.
 func (p *Passage) Text() (text string) {
 	switch p.Field.Type {
 	case record.TypeText, record.TypeMarkdown:
@@ -64,19 +64,19 @@ func (p *Passage) Text() (text string) {
 	return text
 }
 
-var written = []string{
+var freeTextFields = []string{
 	trait.FieldTitle, trait.FieldReplies, trait.FieldNotes, trait.FieldWork, trait.FieldAnswers, trait.FieldCancelReason, trait.FieldPriorityReason,
 	trait.FieldCallerName, trait.FieldRejectReason, ticket.FieldDueReason, ticket.FieldRatings, attachment.Definition().Name,
 }
 
-// Written reports whether people wrote it, as opposed to what the program keeps its books by.
+// IsFreeText reports whether a passage was written by people, as opposed to data that the program depends on.
 func (p *Passage) Written(kind string) bool {
 	name := p.Field.Name
 	if kind == identity.Person {
 		return p.Field.Type == record.TypeText && name != identity.FieldSite
 	}
-	// Tags, serial numbers and the like are what figures and stocktakes go by.
+	// Metrics and stock-takes depend on tags, serial numbers and the like.
 	classifies := p.Field.Rule == record.RuleSet || p.Field.Rule == record.RuleUnique
 	searched := p.Field.Searchable && name != trait.FieldSourceNumber && !classifies
-	return searched || p.Field.Type == record.TypeMarkdown || slices.Contains(written, name) || strings.HasPrefix(name, record.OwnPrefix)
+	return searched || p.Field.Type == record.TypeMarkdown || slices.Contains(freeTextFields, name) || strings.HasPrefix(name, record.OwnPrefix)
 }

@@ -9,13 +9,13 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// What the organisation demands of its people, and what others demand of it.
+// Record kinds: an internal policy, and an external obligation.
 const (
 	KindPolicy     = "policy"
 	KindObligation = "obligation"
 )
 
-// Their fields.
+// Fields of these kinds.
 const (
 	FieldText     = "policy_text"
 	FieldReaders  = "must_read"
@@ -29,14 +29,14 @@ const (
 
 func policyKinds() []record.Kind {
 	return []record.Kind{
-		owned(record.Kind{Name: KindPolicy, Label: "Policy", Prefix: "POL", Fields: []record.Definition{
+		ownedKind(record.Kind{Name: KindPolicy, Label: "Policy", Prefix: "POL", Fields: []record.Definition{
 			{Name: FieldText, Label: "Draft of the text", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 			{Name: FieldReaders, Label: "People who must read it", Rule: record.RuleSet, Type: record.TypeRef, Target: identity.Person},
 			{Name: FieldTeams, Label: "Teams that must read it", Rule: record.RuleSet, Type: record.TypeRef, Target: identity.Team},
 			{Name: FieldVersions, Label: "Versions", Rule: record.RuleList, Type: record.TypeEntry},
 			{Name: FieldReadings, Label: "Readings", Rule: record.RuleList, Type: record.TypeEntry},
 		}}, trait.Reviewed),
-		owned(record.Kind{Name: KindObligation, Label: "Obligation", Fields: []record.Definition{
+		ownedKind(record.Kind{Name: KindObligation, Label: "Obligation", Fields: []record.Definition{
 			{Name: FieldBasis, Label: "Comes from", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
 				{Key: "law", Label: "Law"},
 				{Key: "contract", Label: "Contract"},
@@ -49,12 +49,12 @@ func policyKinds() []record.Kind {
 	}
 }
 
-// ReadingEntry gives an entry of FieldReadings. It names the version, since a newer one may be on its way.
+// AcknowledgementEntry returns an item of FieldAcknowledgements. It names the version, because a newer one may not have synced yet.
 func ReadingEntry(version record.ID) record.Value {
 	return record.Named(map[string]record.Value{"version": record.Ref(version)})
 }
 
-// InForceOf gives the last version of a policy; an empty one where none is published.
+// CurrentPolicyVersion returns the latest published version of a policy, or the zero item if there is none.
 func InForceOf(policy *record.State) record.Item {
 	if versions := policy.Fields[FieldVersions].Items; len(versions) > 0 {
 		return versions[len(versions)-1]
@@ -62,7 +62,7 @@ func InForceOf(policy *record.State) record.Item {
 	return record.Item{}
 }
 
-// Readings gives who has read the version in force, and when.
+// Acknowledgements returns who has read the current version, and when they first did.
 func Readings(policy *record.State) map[record.ID]time.Time {
 	read, entry := map[record.ID]time.Time{}, ReadingEntry(InForceOf(policy).ID)
 	for _, item := range slices.Backward(policy.Fields[FieldReadings].Items) {

@@ -13,14 +13,14 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// An entry in the register of processing, an incident with personal data, and how long records are kept.
+// Record kinds: a processing activity, a personal data breach and a retention rule.
 const (
 	KindProcessing = "processing"
 	KindBreach     = "data_breach"
 	KindRetention  = "retention_rule"
 )
 
-// Their fields.
+// Fields of these kinds.
 const (
 	FieldPurpose     = "processing_purpose"
 	FieldLegalBasis  = "legal_basis"
@@ -32,18 +32,18 @@ const (
 	FieldAwareAt     = "aware_at"
 	FieldReportBy    = "report_by"
 	FieldAuthorityAt = "authority_told_at"
-	FieldWhyLate     = "why_told_late"
+	FieldDelayReason = "why_told_late"
 	FieldPeopleAt    = "people_told_at"
 	FieldRecords     = "retained_list"
 	FieldKeepMonths  = "retained_months"
 )
 
-// Assessing is the state in which the hours of a breach run.
+// Assessing is the state in which the 72 hours of a data breach are running.
 const Assessing = "assessing"
 
 func privacyKinds() []record.Kind {
 	return []record.Kind{
-		owned(record.Kind{Name: KindProcessing, Label: "Processing activity", Fields: []record.Definition{
+		ownedKind(record.Kind{Name: KindProcessing, Label: "Processing activity", Fields: []record.Definition{
 			{Name: FieldPurpose, Label: "Purpose", Rule: record.RuleRegister, Type: record.TypeText, Required: true, Searchable: true},
 			{Name: FieldLegalBasis, Label: "Legal basis", Rule: record.RuleRegister, Type: record.TypeChoice, Facet: true, Choices: []record.Choice{
 				{Key: "consent", Label: "Consent"},
@@ -60,18 +60,18 @@ func privacyKinds() []record.Kind {
 			{Name: trait.FieldService, Label: "Service", Rule: record.RuleRegister, Type: record.TypeRef, Target: catalog.Service, Facet: true},
 			{Name: FieldControls, Label: "Controls", Rule: record.RuleSet, Type: record.TypeRef, Target: KindControl, Filter: true},
 		}}, trait.Reviewed),
-		owned(record.Kind{Name: KindBreach, Label: "Data breach", Prefix: "DBR", Like: likeTickets, Fields: []record.Definition{
+		ownedKind(record.Kind{Name: KindBreach, Label: "Data breach", Prefix: "DBR", Like: likeTickets, Fields: []record.Definition{
 			{Name: FieldIncident, Label: "Incident", Rule: record.RuleRegister, Type: record.TypeRef, Target: ticket.Incident, Filter: true},
 			{Name: FieldAwareAt, Label: "Known since", Rule: record.RuleRegister, Type: record.TypeInstant, Required: true},
 			{Name: FieldReportBy, Label: "To be reported by", Rule: record.RuleRegister, Type: record.TypeInstant},
 			{Name: FieldSubjects, Label: "Whose data", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
 			{Name: FieldData, Label: "Which data", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
 			{Name: FieldAuthorityAt, Label: "Authority told at", Rule: record.RuleRegister, Type: record.TypeInstant},
-			whyLate,
+			delayReasonField,
 			{Name: FieldPeopleAt, Label: "Those affected told at", Rule: record.RuleRegister, Type: record.TypeInstant},
 			{Name: FieldDecision, Label: "Reason for the decision", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true},
 		}}, trait.Staged),
-		owned(record.Kind{Name: KindRetention, Label: "Retention rule", Fields: []record.Definition{
+		ownedKind(record.Kind{Name: KindRetention, Label: "Retention rule", Fields: []record.Definition{
 			{Name: FieldRecords, Label: "Kind of records", Rule: record.RuleRegister, Type: record.TypeChoice, Required: true, Open: true, Choices: []record.Choice{
 				{Key: ticket.Incident, Label: "Incidents"}, {Key: "request", Label: "Requests"}, {Key: "problem", Label: "Problems"}, {Key: "change", Label: "Changes"},
 				{Key: "task", Label: "Tasks"}, {Key: "person", Label: "Inactive people"}, {Key: "visit", Label: "Visits"}, {Key: "mail", Label: "Received mails"},
@@ -81,59 +81,61 @@ func privacyKinds() []record.Kind {
 	}
 }
 
-const reported, harmless = "reported", "not_reportable"
+const reported, notReportable = "reported", "not_reportable"
 
-func privacyLifecycles() []workflow.Definition {
+func privacyWorkflows() []workflow.Definition {
 	return []workflow.Definition{{
 		Kind: KindBreach,
 		States: []workflow.State{
 			{Key: Assessing, Label: "Being assessed", Phase: workflow.Open, Initial: true},
 			{Key: reported, Label: "Reported", Phase: workflow.Closed, Required: []string{FieldAuthorityAt}},
-			{Key: harmless, Label: "Need not be reported", Phase: workflow.Closed, Required: []string{FieldDecision}},
+			{Key: notReportable, Label: "Need not be reported", Phase: workflow.Closed, Required: []string{FieldDecision}},
 		},
 		Transitions: []workflow.Transition{
 			{From: Assessing, To: reported, Label: "It is reported"},
-			{From: Assessing, To: harmless, Label: "Need not be reported"},
-			{From: harmless, To: Assessing, Label: "Reopen"},
+			{From: Assessing, To: notReportable, Label: "Need not be reported"},
+			{From: notReportable, To: Assessing, Label: "Reopen"},
 		},
 	}}
 }
 
-var whyLate = record.Definition{Name: FieldWhyLate, Label: "Reason for the delay", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true}
+var delayReasonField = record.Definition{Name: FieldDelayReason, Label: "Reason for the delay", Rule: record.RuleRegister, Type: record.TypeText, Searchable: true}
 
-// clocksDiffer is how far ahead of this device a time may lie that somebody has just read off another clock.
-const clocksDiffer = 5 * time.Minute
+// clockSkew is how far in the future an entered time may be, because it may come from another clock.
+const clockSkew = 5 * time.Minute
 
-// AgainstBreachStep says why a breach cannot come to a state; "": it can. A report after the 72 hours says why it is late (GDPR, article 33 (1)).
+// BreachTransitionRefusal explains why a data breach cannot enter a state, or returns "". A report after 72 hours must give the reason
+// for the delay (GDPR, article 33 (1)).
 func AgainstBreachStep(to string, value func(field string) record.Value, now time.Time) string {
 	if to != reported {
 		return ""
 	}
-	told := value(FieldAuthorityAt).AsInstant().Time()
+	notified := value(FieldAuthorityAt).AsInstant().Time()
 	switch {
-	case told.After(now.Add(clocksDiffer)):
+	case notified.After(now.Add(clockSkew)):
 		return "That time is still to come. Write when the authority was told, once it has been."
-	case told.After(value(FieldAwareAt).AsInstant().Time().Add(reportWithin)) && strings.TrimSpace(value(FieldWhyLate).AsText()) == "":
+	case notified.After(value(FieldAwareAt).AsInstant().Time().Add(reportWithin)) && strings.TrimSpace(value(FieldDelayReason).AsText()) == "":
 		return "That is after the 72 hours. Write the reason for the delay too."
 	}
 	return ""
 }
 
-// BreachStepAsks gives the fields that a step needs beside those of its life cycle, and those that it may need by the time that is written with it.
+// BreachTransitionFields returns the fields that a transition requires beyond those of the workflow, and those that it offers because
+// the entered report time may make them necessary.
 func BreachStepAsks(to string, breach *record.State) (required, offered []record.Definition) {
 	switch {
 	case to != reported:
 		return nil, nil
 	case ReportedLate(breach, time.Time{}):
-		return []record.Definition{whyLate}, nil
+		return []record.Definition{delayReasonField}, nil
 	}
-	return nil, []record.Definition{whyLate}
+	return nil, []record.Definition{delayReasonField}
 }
 
-// reportWithin knows no weekend and no change of clocks.
+// reportWithin is the reporting deadline in elapsed time, regardless of weekends and daylight saving time.
 const reportWithin = 72 * time.Hour
 
-// BreachImplied gives the deadline of a breach.
+// BreachDerivedFields computes the reporting deadline of a data breach.
 func BreachImplied(value func(field string) record.Value) map[string]record.Value {
 	if len(value(FieldAwareAt)) == 0 {
 		return nil
@@ -141,11 +143,11 @@ func BreachImplied(value func(field string) record.Value) map[string]record.Valu
 	return map[string]record.Value{FieldReportBy: record.Instant(clock.At(value(FieldAwareAt).AsInstant().Time().Add(reportWithin)))}
 }
 
-// ReportedLate reports whether a breach has missed its deadline.
+// IsReportedLate reports whether a data breach has missed its reporting deadline.
 func ReportedLate(breach *record.State, now time.Time) bool {
-	told := breach.Time(FieldAuthorityAt)
+	notified := breach.Time(FieldAuthorityAt)
 	if breach.Text(trait.FieldStatus) == Assessing {
-		told = cmp.Or(told, now)
+		notified = cmp.Or(notified, now)
 	}
-	return told.After(breach.Time(FieldAwareAt).Add(reportWithin))
+	return notified.After(breach.Time(FieldAwareAt).Add(reportWithin))
 }

@@ -13,18 +13,18 @@ import (
 	"holdfast/backend/itsm/contract/supplier"
 )
 
-// A risk, and one way to treat it.
+// Record kinds: a risk, and one alternative for treating it.
 const (
 	KindRisk        = "risk"
 	KindAlternative = "risk_alternative"
 )
 
-// Their fields. In an alternative, likelihood, impact, loss and rate are what would be left.
+// Fields of these kinds. In an alternative, likelihood, impact, loss and rate describe the residual risk.
 const (
 	FieldLikelihood = "likelihood"
 	FieldImpact     = "risk_impact"
 	FieldLoss       = "risk_loss"
-	FieldRate       = "risk_rate" // a decimal number
+	FieldRate       = "risk_rate" // occurrences per year, as a decimal number
 	FieldCause      = "cause"
 	FieldEvent      = "risk_event"
 	FieldEffect     = "risk_effect"
@@ -62,13 +62,13 @@ func riskKinds() []record.Kind {
 		{Name: FieldLoss, Label: "Loss each time", Rule: record.RuleRegister, Type: record.TypeMoney},
 		{Name: FieldRate, Label: "Times a year", Rule: record.RuleRegister, Type: record.TypeText},
 	}
-	// An acceptance holds for the accepted score, owner and review date: when somebody else changes one, the risk is assessed again.
+	// An acceptance applies to the accepted score, owner and review date. If somebody else edits one of them, the risk is reassessed.
 	score := slices.Clone(estimate)
 	for i := range score {
 		score[i].Judged = true
 	}
 	return []record.Kind{
-		owned(record.Kind{Name: KindRisk, Label: "Risk", Prefix: "RSK", Like: likeTickets, Fields: slices.Concat(score, []record.Definition{
+		ownedKind(record.Kind{Name: KindRisk, Label: "Risk", Prefix: "RSK", Like: likeTickets, Fields: slices.Concat(score, []record.Definition{
 			{Name: trait.FieldOwner, Label: "Owner", Rule: record.RuleRegister, Type: record.TypeRef, Target: "person", Facet: true, Judged: true},
 			{Name: trait.FieldReviewOn, Label: "Review on", Rule: record.RuleRegister, Type: record.TypeInstant, Day: true, Judged: true},
 			{Name: FieldCause, Label: "Cause", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
@@ -88,7 +88,8 @@ func riskKinds() []record.Kind {
 	}
 }
 
-// AgainstRiskStep says why a risk cannot come to a state; "": it can. An acceptance whose day of review is over would hold for no time.
+// RiskTransitionRefusal explains why a risk cannot enter a state, or returns "". A risk cannot be accepted with a review date in the
+// past, because the acceptance would expire at once.
 func AgainstRiskStep(to string, value func(field string) record.Value, now time.Time) string {
 	review := value(trait.FieldReviewOn)
 	if to == Accepted && len(review) > 0 && review.AsInstant().Time().AddDate(0, 0, 1).Before(now) {
@@ -97,7 +98,7 @@ func AgainstRiskStep(to string, value func(field string) record.Value, now time.
 	return ""
 }
 
-func riskLifecycles() []workflow.Definition {
+func riskWorkflows() []workflow.Definition {
 	decided := []string{FieldLikelihood, FieldImpact, trait.FieldOwner, trait.FieldReviewOn, FieldDecision}
 	return []workflow.Definition{{
 		Kind: KindRisk,
@@ -109,12 +110,12 @@ func riskLifecycles() []workflow.Definition {
 		},
 		Transitions: []workflow.Transition{
 			{From: Identified, To: Treated, Label: "Treat"},
-			{From: Identified, To: Accepted, Label: "Accept the risk", Roles: deciders},
-			{From: Identified, To: Closed, Label: "Close", Roles: deciders},
-			{From: Treated, To: Accepted, Label: "Accept what is left", Roles: deciders},
-			{From: Treated, To: Closed, Label: "Close", Roles: deciders},
+			{From: Identified, To: Accepted, Label: "Accept the risk", Roles: approverRoles},
+			{From: Identified, To: Closed, Label: "Close", Roles: approverRoles},
+			{From: Treated, To: Accepted, Label: "Accept what is left", Roles: approverRoles},
+			{From: Treated, To: Closed, Label: "Close", Roles: approverRoles},
 			{From: Accepted, To: Identified, Label: "Assess anew"},
-			{From: Accepted, To: Closed, Label: "Close", Roles: deciders},
+			{From: Accepted, To: Closed, Label: "Close", Roles: approverRoles},
 			{From: Closed, To: Identified, Label: "Reopen"},
 		},
 	}}

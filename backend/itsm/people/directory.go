@@ -1,4 +1,8 @@
-// Package people holds the rules about people that go beyond their identity, starting with how a directory such as LDAP is matched to them.
+// Package people holds the rules about people that go beyond their identity, in particular how the accounts of a directory such as LDAP
+// are matched to them.
+//
+// It is the root of the people area. Sub-package rota models on-call rotas, and notification decides who is notified of what.
+// Operations are in service, routes in httpapi, and module registers the area.
 package people
 
 import (
@@ -13,30 +17,30 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Entry is what a directory says of a person.
+// Entry is one account in a directory.
 type Entry struct {
 	ID          string            // never changes
-	Texts       map[string]string // by field; an empty one leaves what is here
+	Texts       map[string]string // values by field; an empty one keeps the existing value
 	OtherEmails []string
-	Superior    string // the id of their entry
+	Superior    string // the id of the manager's entry
 	Off         bool   // disabled or expired
 }
 
-// Some are people of whom only the first are named.
+// Some is a count of people with the names of the first few.
 type Some struct {
 	Count int      `json:"count"`
 	Names []string `json:"names,omitempty" doc:"the first 20"`
 }
 
-const namedMax = 20
+const maxSampleNames = 20
 
 func (s *Some) add(name string) {
-	if s.Count++; s.Count <= namedMax {
+	if s.Count++; s.Count <= maxSampleNames {
 		s.Names = append(s.Names, name)
 	}
 }
 
-// DirectoryRun is what taking over a directory does, or would do.
+// DirectoryRun summarises what a directory sync does, or would do in a dry run.
 type DirectoryRun struct {
 	Read    int  `json:"read"`
 	New     Some `json:"new"`
@@ -47,19 +51,20 @@ type DirectoryRun struct {
 	Conflicts *Some `json:"conflicts,omitempty" doc:"accounts that share an address or a login with another account or person"`
 }
 
-// Update is what one person's record is to say.
+// Update holds the field values to write to one person.
 type Update struct {
 	ID     record.ID
 	Fields map[string]record.Value
 }
 
-// DirectoryID gives what a person keeps of their entry.
+// DirectoryID returns the value that links a person to a directory entry.
 func DirectoryID(directory record.ID, entry string) string { return directory.String() + "/" + entry }
 
-// Compare holds a directory against all people here. Who came from it and is gone or switched off becomes inactive; working is how many of its people are not yet.
-func Compare(directory record.ID, entries []Entry, here []*record.State) (run DirectoryRun, updates []Update, working int) {
+// PlanSync compares a directory's entries with the existing people and returns the updates to apply. People whose account is gone or
+// disabled are deactivated. active is the number of the directory's people who were active before the sync.
+func Compare(directory record.ID, entries []Entry, existing []*record.State) (run DirectoryRun, updates []Update, active int) {
 	run.Read = len(entries)
-	matched, ids, staying := match(directory, entries, here), map[string]record.ID{}, map[record.ID]bool{}
+	matched, ids, staying := match(directory, entries, existing), map[string]record.ID{}, map[record.ID]bool{}
 	if matched.conflicts.Count > 0 {
 		run.Conflicts = &matched.conflicts
 	}
@@ -87,20 +92,21 @@ func Compare(directory record.ID, entries []Entry, here []*record.State) (run Di
 		}
 		updates = append(updates, update)
 	}
-	for _, person := range here {
+	for _, person := range existing {
 		stays, listed := staying[person.ID]
 		if !identity.Works(person) || !listed && !strings.HasPrefix(person.Text(identity.FieldDirectoryID), directory.String()) {
 			continue
 		}
-		if working++; !stays && !matched.contested[person.ID] {
+		if active++; !stays && !matched.contested[person.ID] {
 			run.Leavers.add(person.Text(identity.FieldTitle))
 			updates = append(updates, Update{ID: person.ID, Fields: map[string]record.Value{identity.FieldActive: record.Flag(false)}})
 		}
 	}
-	return run, updates, working
+	return run, updates, active
 }
 
-// update gives what differs from a person, who may be nil. Whom somebody here made inactive stays so.
+// update returns the fields in which the entry differs from a person, who may be nil. A person who was deactivated manually stays
+// inactive.
 func (e *Entry) update(directory record.ID, ids map[string]record.ID, person *record.State) Update {
 	person = cmp.Or(person, &record.State{})
 	u := Update{ID: ids[e.ID], Fields: map[string]record.Value{identity.FieldDirectoryID: record.Text(DirectoryID(directory, e.ID)), identity.FieldSuperior: record.Ref(ids[e.Superior])}}

@@ -10,12 +10,12 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// matching says which person each directory account is. Where that would be a guess, it reports a conflict instead.
+// matching maps directory accounts to people. Where a match would be a guess, it reports a conflict instead.
 type matching struct {
 	people    map[string]*record.State // by entry id
 	skipped   map[string]bool          // entry ids that are neither linked nor created
 	contested map[record.ID]bool       // people whom a skipped account may be; they do not become leavers
-	claims    map[string][]*Entry      // the enabled accounts that have an address or a login, or that may be a person
+	claims    map[string][]*Entry      // the enabled accounts that claim each address, login or person
 	conflicts Some
 }
 
@@ -31,12 +31,12 @@ func addressClaim(e *Entry) string { return "address " + strings.ToLower(e.Texts
 func loginClaim(e *Entry) string { return "login " + strings.ToLower(e.Texts[identity.FieldLogin]) }
 
 // match finds people by their account's id, and those who are not linked to a directory yet by address or login.
-func match(directory record.ID, entries []Entry, here []*record.State) *matching {
+func match(directory record.ID, entries []Entry, persons []*record.State) *matching {
 	m := &matching{
 		people: map[string]*record.State{}, skipped: map[string]bool{}, contested: map[record.ID]bool{}, claims: map[string][]*Entry{},
 	}
-	book, logins := identity.NewBook(here), map[string]*record.State{}
-	for _, person := range here {
+	book, logins := identity.NewBook(persons), map[string]*record.State{}
+	for _, person := range persons {
 		logins[strings.ToLower(person.Text(identity.FieldLogin))] = person
 	}
 	delete(logins, "")
@@ -76,7 +76,7 @@ func match(directory record.ID, entries []Entry, here []*record.State) *matching
 
 func isLinked(person *record.State) bool { return person.Text(identity.FieldDirectoryID) != "" }
 
-// claimKeys lists what an account claims for itself.
+// claimKeys returns the keys of the address, login and people that an account claims.
 func claimKeys(entry *Entry, found candidates) (keys []string) {
 	if entry.Texts[identity.FieldEmail] != "" {
 		keys = append(keys, addressClaim(entry))
@@ -100,7 +100,7 @@ func (m *matching) rivals(entry *Entry, found candidates) []*Entry {
 	return []*Entry{entry}
 }
 
-// link decides who an account is, and describes its conflict if it has one.
+// link matches an account to a person, and describes its conflict if it has one.
 func (m *matching) link(entry *Entry, found candidates) (conflict string) {
 	person, all := cmp.Or(found.byAddress, found.byLogin), found.all()
 	if entry.Off { // an old account may still carry the address of a new one, which then comes first
@@ -153,7 +153,8 @@ func describeConflict(accounts []*Entry, people []*record.State) string {
 	return strings.Join(names, " ↔ ")
 }
 
-// withoutShared returns an account without an address or login that another account has too, so that it overwrites nobody's own.
+// withoutShared returns an account without any address or login that another account also has, so that shared values never overwrite a
+// person's own.
 func (m *matching) withoutShared(entry Entry) Entry {
 	texts := maps.Clone(entry.Texts)
 	for field, key := range map[string]string{identity.FieldEmail: addressClaim(&entry), identity.FieldLogin: loginClaim(&entry)} {

@@ -1,4 +1,7 @@
 // Package reporting defines service targets, scheduled reports, measurements and the continual improvement register.
+//
+// It is the root of the reporting area; the metrics themselves are computed by service/metrics. Operations are in service, routes in
+// httpapi, and module registers the area.
 package reporting
 
 import (
@@ -13,7 +16,7 @@ import (
 	"holdfast/backend/service/metrics"
 )
 
-// The kinds that ask for figures, and one that they are made of.
+// Record kinds. The first three refer to a metric; a measurement is raw data for one.
 const (
 	KindTarget      = "service_target"
 	KindImprovement = "improvement"
@@ -21,7 +24,7 @@ const (
 	KindMeasurement = "measurement"
 )
 
-// Their fields.
+// Field names.
 const (
 	FieldFigure       = "figure"
 	FieldPeriod       = "figure_period"
@@ -31,7 +34,7 @@ const (
 	FieldTarget       = "target"
 	FieldResult       = "measured_result"
 	FieldBy           = "figure_by"
-	FieldSchedule     = "report_schedule" // the period after which it is made
+	FieldSchedule     = "report_schedule" // the period after whose end the report is generated
 	FieldFormat       = "report_format"
 	FieldMeasuredAt   = "measured_at"
 	FieldMilliseconds = "milliseconds"
@@ -45,7 +48,8 @@ const (
 	Dropped  = "dropped"
 )
 
-// QuestionFields gives those with which a record asks for a figure.
+// MetricQueryFields defines the fields with which a record selects a metric, its period and its filters. required makes the metric
+// mandatory.
 func QuestionFields(required bool) []record.Definition {
 	fields := []record.Definition{
 		{Name: FieldFigure, Label: "Figure", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: metricChoices(metrics.Standard())},
@@ -64,12 +68,12 @@ func QuestionFields(required bool) []record.Definition {
 	return fields
 }
 
-// TargetField gives the one that says what a figure is to reach.
+// TargetField defines the field for the value that a metric should reach.
 func TargetField() record.Definition {
 	return record.Definition{Name: FieldTarget, Label: "Target", Rule: record.RuleRegister, Type: record.TypeText}
 }
 
-// Kinds gives the definitions of this area.
+// Kinds returns the record kinds of this package.
 func Kinds() []record.Kind {
 	return []record.Kind{
 		trait.Compose(record.Kind{
@@ -106,7 +110,7 @@ func Kinds() []record.Kind {
 	}
 }
 
-// Lifecycles gives that of an improvement.
+// Workflows returns the workflow of an improvement.
 func Lifecycles() []workflow.Definition {
 	return []workflow.Definition{{
 		Kind: KindImprovement,
@@ -126,15 +130,16 @@ func Lifecycles() []workflow.Definition {
 	}}
 }
 
-// Unmeasured reports whether an improvement states a result that is no value of its figure. The period may follow it in brackets.
+// HasInvalidResult reports whether an improvement's result cannot be parsed as a value of its metric. The result may be followed by a
+// period in parentheses.
 func Unmeasured(known metrics.Catalogue, value func(field string) record.Value) bool {
 	result := value(FieldResult).AsText()
-	of, err := known.Called(value(FieldFigure).AsText())
+	metric, err := known.Called(value(FieldFigure).AsText())
 	if result == "" || err != nil {
 		return false
 	}
 	amount, _, _ := strings.Cut(result, "(")
-	_, readable := of.Read(amount)
+	_, readable := metric.Read(amount)
 	return !readable
 }
 

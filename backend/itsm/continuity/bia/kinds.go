@@ -1,4 +1,5 @@
-// Package bia defines business impact analyses: what it does over time when a service or a process stops, and how soon it has to be back.
+// Package bia defines business impact analyses (BIA): how the impact of losing a service, asset or process grows over time, and the
+// resulting RTO and RPO.
 package bia
 
 import (
@@ -6,46 +7,46 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// Kind is the name of the kind.
+// Kind is the record kind.
 const Kind = "bia"
 
-// Names of its fields beside those of its traits and harms.
+// Field names, in addition to those of the traits and impact categories.
 const (
-	FieldService      = "service"
-	FieldAsset        = "bia_asset" // with neither, it is about a process
-	FieldNeeds        = "bia_needs"
-	FieldRTO          = "rto_minutes"
-	FieldRPO          = "rpo_minutes"
-	FieldLeastService = "least_service"
-	FieldHourlyLoss   = "hourly_loss"
+	FieldService        = "service"
+	FieldAsset          = "bia_asset" // an analysis with neither service nor asset is about a business process
+	FieldNeeds          = "bia_needs"
+	FieldRTO            = "rto_minutes"
+	FieldRPO            = "rpo_minutes"
+	FieldMinimumService = "least_service"
+	FieldHourlyLoss     = "hourly_loss"
 )
 
-// Each harm has two fields: its name with one of these.
+// Each impact category has two fields, whose names end in these suffixes.
 const (
 	serious    = "_serious"
 	unbearable = "_unbearable"
 )
 
-// harms are what an outage can damage.
-var harms = []struct{ name, serious, unbearable string }{
+// impactCategories are the kinds of damage that an outage can cause, with the labels of their two fields.
+var impactCategories = []struct{ name, serious, unbearable string }{
 	{"money", "Money: serious after", "Money: unbearable after"},
 	{"safety", "Safety: serious after", "Safety: unbearable after"},
 	{"law", "Law: serious after", "Law: unbearable after"},
 	{"reputation", "Reputation: serious after", "Reputation: unbearable after"},
 }
 
-// horizons are the lengths of an outage for which harm is judged, by their minutes.
+// horizons are the outage durations at which impact is assessed, keyed by minutes.
 var horizons = []record.Choice{
 	{Key: "15", Label: "15 minutes"}, {Key: "60", Label: "1 hour"}, {Key: "240", Label: "4 hours"},
 	{Key: "1440", Label: "1 day"}, {Key: "4320", Label: "3 days"}, {Key: "10080", Label: "7 days"},
 }
 
-// RTO gives the field of the recovery time objective.
+// RTOField defines the field for the recovery time objective.
 func RTO() record.Definition {
 	return record.Definition{Name: FieldRTO, Label: "Minutes until back (RTO)", Rule: record.RuleRegister, Type: record.TypeInteger}
 }
 
-// Kinds gives the definitions of this area.
+// Kinds returns the record kinds of this package.
 func Kinds() []record.Kind {
 	register := record.RuleRegister
 	fields := []record.Definition{
@@ -54,13 +55,13 @@ func Kinds() []record.Kind {
 		{Name: FieldNeeds, Label: "Needs these services", Rule: record.RuleSet, Type: record.TypeRef, Target: "service"},
 		RTO(),
 		{Name: FieldRPO, Label: "Minutes of data loss (RPO)", Rule: register, Type: record.TypeInteger},
-		{Name: FieldLeastService, Label: "Least service", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
+		{Name: FieldMinimumService, Label: "Least service", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},
 		{Name: FieldHourlyLoss, Label: "Loss per hour", Rule: register, Type: record.TypeMoney},
 	}
-	for _, harm := range harms {
+	for _, category := range impactCategories {
 		fields = append(fields,
-			record.Definition{Name: harm.name + serious, Label: harm.serious, Rule: register, Type: record.TypeChoice, Choices: horizons},
-			record.Definition{Name: harm.name + unbearable, Label: harm.unbearable, Rule: register, Type: record.TypeChoice, Choices: horizons},
+			record.Definition{Name: category.name + serious, Label: category.serious, Rule: register, Type: record.TypeChoice, Choices: horizons},
+			record.Definition{Name: category.name + unbearable, Label: category.unbearable, Rule: register, Type: record.TypeChoice, Choices: horizons},
 		)
 	}
 	return []record.Kind{trait.Compose(

@@ -10,35 +10,36 @@ import (
 	"holdfast/backend/itsm/catalog"
 )
 
-// Objective is what is promised for a service, an asset or a process, in minutes.
+// Objective holds the RTO and RPO of a service, asset or process, in minutes.
 type Objective struct {
-	RTO    int // 0: nothing is promised
+	RTO    int // 0 if there is none
 	RPO    int
-	HasRPO bool // an RPO of 0 is the strictest one
+	HasRPO bool // needed because an RPO of 0 is valid, and the strictest
 }
 
-// ObjectiveOf reads an analysis.
+// ObjectiveOf returns the RTO and RPO that an analysis sets.
 func ObjectiveOf(analysis *record.State) Objective {
 	rpo := analysis.Shown(FieldRPO)
 	return Objective{RTO: int(max(analysis.Shown(FieldRTO).AsInteger(), 0)), RPO: int(max(rpo.AsInteger(), 0)), HasRPO: len(rpo) > 0}
 }
 
-// Subject gives the service or asset of an analysis; zero: it is about a process.
+// Subject returns the asset or service that an analysis is about, or zero for a process.
 func Subject(analysis *record.State) record.ID {
 	return cmp.Or(analysis.Shown(FieldAsset).AsRef(), analysis.Shown(FieldService).AsRef())
 }
 
-// classMinutes are what the continuity classes of the catalogue promise.
+// classMinutes maps the catalogue's continuity classes to their RTO.
 var classMinutes = map[string]int{"critical": 60, "essential": 8 * 60, "important": 3 * 24 * 60}
 
-// Objectives gives what is promised for each service and asset: the strictest of its analyses, or else what its continuity class says.
+// Objectives returns the objectives of each service and asset: the strictest of its analyses or, failing that, the RTO of its
+// continuity class.
 func Objectives(analyses, services []*record.State) map[record.ID]Objective {
 	all := map[record.ID]Objective{}
 	for _, analysis := range analyses {
-		known, said := all[Subject(analysis)], ObjectiveOf(analysis)
-		known.RTO = sooner(known.RTO, said.RTO)
-		if said.HasRPO && (!known.HasRPO || said.RPO < known.RPO) {
-			known.RPO, known.HasRPO = said.RPO, true
+		known, stated := all[Subject(analysis)], ObjectiveOf(analysis)
+		known.RTO = minNonZero(known.RTO, stated.RTO)
+		if stated.HasRPO && (!known.HasRPO || stated.RPO < known.RPO) {
+			known.RPO, known.HasRPO = stated.RPO, true
 		}
 		all[Subject(analysis)] = known
 	}
@@ -50,19 +51,19 @@ func Objectives(analyses, services []*record.State) map[record.ID]Objective {
 	return all
 }
 
-// sooner gives the shorter of two times, of which 0 is never.
-func sooner(a, b int) int { return min(cmp.Or(a, b), cmp.Or(b, a)) }
+// minNonZero returns the shorter of two durations, where 0 means never.
+func minNonZero(a, b int) int { return min(cmp.Or(a, b), cmp.Or(b, a)) }
 
-// Bearable gives after how many minutes the first harm is unbearable; 0: none ever is.
-func Bearable(analysis *record.State) (minutes int) {
-	for _, harm := range harms {
-		after, _ := strconv.Atoi(analysis.Shown(harm.name + unbearable).AsText()) // nothing is never
-		minutes = sooner(minutes, after)
+// MaxTolerableDowntime returns the minutes after which the first impact becomes unbearable, or 0 if none does.
+func MaxTolerableDowntime(analysis *record.State) (minutes int) {
+	for _, category := range impactCategories {
+		after, _ := strconv.Atoi(analysis.Shown(category.name + unbearable).AsText()) // an empty field yields 0, meaning never
+		minutes = minNonZero(minutes, after)
 	}
 	return minutes
 }
 
-// Needs gives all that the subject of an analysis cannot work without, the nearest first.
+// Dependencies returns everything that the subject of an analysis depends on, nearest first.
 func Needs(analysis *record.State, relations impact.Relations) []record.ID {
 	from, subject := analysis.Refs(FieldNeeds), Subject(analysis)
 	if subject != (record.ID{}) && !slices.Contains(from, subject) {
@@ -71,34 +72,34 @@ func Needs(analysis *record.State, relations impact.Relations) []record.ID {
 	return slices.DeleteFunc(impact.Reach(from, impact.Needs, relations), func(id record.ID) bool { return id == subject })
 }
 
-// What can contradict an analysis.
+// Kinds of contradiction.
 const (
-	Slower    = "rto"  // something that it needs is back later
-	LosesMore = "rpo"  // or may lose more data
-	TooLate   = "harm" // its own objective lies behind what can be borne
+	DependencyRTOTooLong     = "rto"  // a dependency has a longer RTO
+	DependencyRPOTooLong     = "rpo"  // a dependency has a longer RPO
+	ExceedsTolerableDowntime = "harm" // the RTO exceeds the maximum tolerable downtime
 )
 
-// Contradiction is a promise that cannot hold.
+// Contradiction is an objective that cannot be met.
 type Contradiction struct {
 	Kind             string
-	On               record.ID // what is needed; zero with TooLate
+	On               record.ID // the dependency; zero for ExceedsTolerableDowntime
 	Wanted, Promised int       // minutes
 }
 
-// Contradictions holds an analysis against its harms, and against what is promised for all that it needs.
+// Contradictions checks an analysis against its own maximum tolerable downtime and against the objectives of its dependencies.
 func Contradictions(analysis *record.State, needs []record.ID, objectives map[record.ID]Objective) (found []Contradiction) {
-	own, bearable := ObjectiveOf(analysis), Bearable(analysis)
-	if bearable > 0 && own.RTO > bearable {
-		found = append(found, Contradiction{Kind: TooLate, Wanted: bearable, Promised: own.RTO})
+	own, tolerable := ObjectiveOf(analysis), MaxTolerableDowntime(analysis)
+	if tolerable > 0 && own.RTO > tolerable {
+		found = append(found, Contradiction{Kind: ExceedsTolerableDowntime, Wanted: tolerable, Promised: own.RTO})
 	}
-	wanted := cmp.Or(own.RTO, bearable)
+	wanted := cmp.Or(own.RTO, tolerable)
 	for _, id := range needs {
 		theirs := objectives[id]
 		if wanted > 0 && theirs.RTO > wanted {
-			found = append(found, Contradiction{Kind: Slower, On: id, Wanted: wanted, Promised: theirs.RTO})
+			found = append(found, Contradiction{Kind: DependencyRTOTooLong, On: id, Wanted: wanted, Promised: theirs.RTO})
 		}
 		if own.HasRPO && theirs.RPO > own.RPO {
-			found = append(found, Contradiction{Kind: LosesMore, On: id, Wanted: own.RPO, Promised: theirs.RPO})
+			found = append(found, Contradiction{Kind: DependencyRPOTooLong, On: id, Wanted: own.RPO, Promised: theirs.RPO})
 		}
 	}
 	return found

@@ -1,4 +1,4 @@
-// Package major defines major incidents: who leads one, who was told what, and what is due next.
+// Package major defines major incidents: their roles, stakeholder updates and review.
 package major
 
 import (
@@ -8,10 +8,10 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// Kind is the name of the kind. It stands beside its incident, because its review goes on when the ticket is closed.
+// Kind is the record kind. It is separate from the incident, because the review continues after the ticket is closed.
 const Kind = "major_incident"
 
-// Names of its fields beside those of its traits.
+// Field names, in addition to those of the traits.
 const (
 	FieldIncident      = "of_incident"
 	FieldLead          = "major_lead"
@@ -23,17 +23,17 @@ const (
 	FieldResult        = "result"
 )
 
-// Its states.
+// States of a major incident.
 const (
 	Candidate = "candidate"
 	Active    = "active"
 	Rejected  = "rejected"
 	Resolved  = "resolved"
-	Reviewed  = "reviewed" // its actions are followed
+	Reviewed  = "reviewed" // the follow-up actions are being tracked
 	Closed    = "closed"
 )
 
-// Kinds gives the definitions of this area.
+// Kinds returns the record kinds of this package.
 func Kinds() []record.Kind {
 	role := func(name, label string) record.Definition {
 		return record.Definition{Name: name, Label: label, Rule: record.RuleRegister, Type: record.TypeRef, Target: "person", Facet: true}
@@ -50,7 +50,7 @@ func Kinds() []record.Kind {
 	}, trait.Numbered, trait.Titled, trait.Staged, trait.Discussed, trait.Linked)}
 }
 
-// Lifecycles gives the states of a major incident and the steps between them.
+// Workflows returns the workflow of a major incident.
 func Lifecycles() []workflow.Definition {
 	return []workflow.Definition{{
 		Kind: Kind,

@@ -2,18 +2,18 @@ package major
 
 import "slices"
 
-// Rules say which open incidents are proposed as major ones, and how often people hear of one.
+// Rules define which open incidents are proposed as major incidents, and how often updates are due.
 type Rules struct {
 	Priorities    []string `yaml:"priorities"`
-	Classes       []string `yaml:"continuity_classes"` // of the incident's service
-	Parts         int      `yaml:"parts"`              // from how many on; 0: however many
+	Classes       []string `yaml:"continuity_classes"` // continuity classes of the incident's service
+	Parts         int      `yaml:"parts"`              // the number of child incidents that triggers a proposal; 0 disables this rule
 	UpdateMinutes int      `yaml:"update_minutes"`
 }
 
-// UsualRules hold as far as the configuration says nothing.
+// DefaultRules returns the rules that apply unless the configuration overrides them.
 func UsualRules() Rules { return Rules{Priorities: []string{"1"}, Parts: 5, UpdateMinutes: 30} }
 
-// Reasons gives by which rules an incident is proposed: "priority", "service" and "parts".
+// Reasons returns the rules by which an incident is proposed: "priority", "service" and "parts".
 func (r *Rules) Reasons(priority, class string, parts int) []string {
 	reasons := []string{}
 	if slices.Contains(r.Priorities, priority) {

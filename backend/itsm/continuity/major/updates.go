@@ -8,20 +8,20 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// UpdateMinutesMax is a day.
+// MaxUpdateMinutes is the longest interval between updates: one day.
 const UpdateMinutesMax = 24 * 60
 
-// Update is what people were told.
+// Update is one status update to stakeholders.
 type Update struct {
 	By      record.ID
 	At      time.Time
 	Text    string
-	Tickets int    // how many got it as a reply
-	Public  bool   // it went on the status page
-	Others  string // who else was told, and how
+	Tickets int    // the number of tickets that received it as a reply
+	Public  bool   // it was published on the status page
+	Others  string // who else was informed, and how
 }
 
-// Value gives the entry of a new update.
+// Value encodes a new update as an item of FieldUpdates.
 func (u *Update) Value() record.Value {
 	named := map[string]record.Value{trait.ItemText: record.Text(u.Text), "tickets": record.Integer(int64(u.Tickets)), "public": record.Flag(u.Public)}
 	if u.Others != "" {
@@ -30,7 +30,7 @@ func (u *Update) Value() record.Value {
 	return record.Named(named)
 }
 
-// Updates gives those of a major incident, oldest first.
+// Updates returns the updates of a major incident, oldest first.
 func Updates(state *record.State) (updates []Update) {
 	for _, item := range state.Fields[FieldUpdates].Items {
 		named := item.Value.AsNamed()
@@ -42,7 +42,7 @@ func Updates(state *record.State) (updates []Update) {
 	return updates
 }
 
-// Since gives when a major incident came into a state; zero: it is in another one.
+// InStateSince returns when a major incident entered the given state, or zero if it is in another one.
 func Since(state *record.State, status string) time.Time {
 	if state.Shown(trait.FieldStatus).AsText() != status {
 		return time.Time{}
@@ -50,22 +50,22 @@ func Since(state *record.State, status string) time.Time {
 	return state.Fields[trait.FieldStatus].Values[0].When().Time()
 }
 
-// OverSince gives when a major incident came into the state behind its active time; zero: it is proposed or active.
+// InactiveSince returns when a major incident entered its current state, or zero if it is still proposed or active.
 func OverSince(state *record.State) time.Time {
 	return cmp.Or(Since(state, Resolved), Since(state, Reviewed), Since(state, Closed), Since(state, Rejected))
 }
 
-// Interval gives the time between two updates of a major incident.
+// Interval returns the time between updates: the major incident's own setting, or else the configured one.
 func (r *Rules) Interval(state *record.State) time.Duration {
 	own := min(max(state.Shown(FieldUpdateMinutes).AsInteger(), 0), UpdateMinutesMax)
 	return time.Duration(cmp.Or(int(own), r.UpdateMinutes)) * time.Minute
 }
 
-// UpdateDue gives when people are to hear next, which is at once when it is accepted; zero: it is not active.
+// UpdateDue returns when the next update is due; the first is due on acceptance. It is zero unless the major incident is active.
 func (r *Rules) UpdateDue(state *record.State) time.Time {
-	accepted, told := Since(state, Active), state.Fields[FieldUpdates].Items
-	if accepted.IsZero() || len(told) == 0 {
+	accepted, updates := Since(state, Active), state.Fields[FieldUpdates].Items
+	if accepted.IsZero() || len(updates) == 0 {
 		return accepted
 	}
-	return told[len(told)-1].When().Time().Add(r.Interval(state))
+	return updates[len(updates)-1].When().Time().Add(r.Interval(state))
 }

@@ -8,21 +8,22 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// oneFailure is the gap below which two outages are one failure.
-const oneFailure = 5 * time.Minute
+// minFailureGap is the gap below which two outages count as one failure.
+const minFailureGap = 5 * time.Minute
 
-// Availability is how a service did in a span of time.
+// Availability summarises a service's downtime in a period.
 type Availability struct {
-	Agreed   time.Duration // the open time of its calendar, less announced maintenance
-	Down     time.Duration // within that; overlaps count once
+	Agreed   time.Duration // the agreed service time: the calendar's open time minus announced maintenance
+	Down     time.Duration // the downtime within Agreed; overlaps count once
 	Failures int
 }
 
-// AvailabilityIn reckons it for [from, to) from the outages of a service and of all that it needs. A nil calendar is always open.
+// ComputeAvailability computes the availability in [from, to) from the outages of a service and its dependencies. A nil calendar is
+// always open.
 func AvailabilityIn(calendar *sla.Calendar, from, to time.Time, outages []Outage) Availability {
 	var announced, down []sla.Span
 	for _, o := range outages {
-		span := within(sla.Span{From: o.From, To: cmp.Or(o.To, to)}, sla.Span{From: from, To: to})
+		span := clip(sla.Span{From: o.From, To: cmp.Or(o.To, to)}, sla.Span{From: from, To: to})
 		switch {
 		case !span.To.After(span.From), o.Extent == Impaired:
 		case o.Announced:
@@ -35,7 +36,7 @@ func AvailabilityIn(calendar *sla.Calendar, from, to time.Time, outages []Outage
 	agreedIn := func(span sla.Span) time.Duration {
 		open := calendar.OpenBetween(span.From, span.To)
 		for _, maintenance := range announced {
-			both := within(maintenance, span)
+			both := clip(maintenance, span)
 			open -= calendar.OpenBetween(both.From, both.To)
 		}
 		return open
@@ -47,7 +48,7 @@ func AvailabilityIn(calendar *sla.Calendar, from, to time.Time, outages []Outage
 		if lost == 0 {
 			continue
 		}
-		if span.From.Sub(upSince) >= oneFailure {
+		if span.From.Sub(upSince) >= minFailureGap {
 			a.Failures++
 		}
 		a.Down += lost
@@ -56,8 +57,8 @@ func AvailabilityIn(calendar *sla.Calendar, from, to time.Time, outages []Outage
 	return a
 }
 
-// Thousandths gives the share of agreed time that was up in thousandths of a percent, half up, and never all of it while anything was down. False: no time was
-// agreed.
+// MilliPercent returns the availability in thousandths of a percent, rounded half up, but never 100% if there was any downtime. It
+// returns false if there is no agreed service time.
 func (a Availability) Thousandths() (int, bool) {
 	const all = 100_000
 	agreed := a.Agreed.Milliseconds()
@@ -71,7 +72,7 @@ func (a Availability) Thousandths() (int, bool) {
 	return share, true
 }
 
-// Means gives the mean time to repair and that between failures; both are zero without a failure.
+// MeanTimes returns the mean time to repair and the mean time between failures. Both are zero if there was no failure.
 func (a Availability) Means() (mttr, mtbf time.Duration) {
 	if a.Failures == 0 {
 		return 0, 0
@@ -79,7 +80,7 @@ func (a Availability) Means() (mttr, mtbf time.Duration) {
 	return a.Down / time.Duration(a.Failures), (a.Agreed - a.Down) / time.Duration(a.Failures)
 }
 
-func within(span, bounds sla.Span) sla.Span {
+func clip(span, bounds sla.Span) sla.Span {
 	if span.From.Before(bounds.From) {
 		span.From = bounds.From
 	}
@@ -89,6 +90,7 @@ func within(span, bounds sla.Span) sla.Span {
 	return span
 }
 
+// union sorts spans in place and returns them with overlapping and adjacent ones merged.
 func union(spans []sla.Span) (joined []sla.Span) {
 	slices.SortFunc(spans, func(a, b sla.Span) int { return a.From.Compare(b.From) })
 	for _, span := range spans {

@@ -1,4 +1,4 @@
-// Package outage defines the times in which services do not work, and the availability that follows from them.
+// Package outage defines service outages and computes availability from them.
 package outage
 
 import (
@@ -10,10 +10,10 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// Kind is the name of the kind. All that an outage says is meant for everybody: it stands on the status page.
+// Kind is the record kind. Everything in an outage is public, because it appears on the status page.
 const Kind = "outage"
 
-// Names of its fields beside those of its traits.
+// Field names, in addition to those of the traits.
 const (
 	FieldServices   = "services"
 	FieldExtent     = "extent"
@@ -25,11 +25,11 @@ const (
 // Extents of an outage.
 const (
 	Down        = "down"
-	Impaired    = "impaired" // it counts as available
+	Impaired    = "impaired" // counts as available
 	Maintenance = "maintenance"
 )
 
-// Kinds gives the definitions of this area.
+// Kinds returns the record kinds of this package.
 func Kinds() []record.Kind {
 	register := record.RuleRegister
 	return []record.Kind{trait.Compose(record.Kind{
@@ -49,32 +49,32 @@ func Kinds() []record.Kind {
 	}, trait.Numbered, trait.Linked)}
 }
 
-// Outage is one such time.
+// Outage is a period in which a service is down, impaired or under maintenance.
 type Outage struct {
 	Extent   string
-	From, To time.Time // To is zero while it lasts
-	// Announced says of maintenance that it was written down before it began.
+	From, To time.Time // To is zero while the outage is ongoing
+	// Announced is true for maintenance that was recorded before it began.
 	Announced bool
 }
 
-// Of reads the record of an outage. One without a start began when it was written down.
+// FromRecord reads an outage record. Without a start time, the outage began when the record was created.
 func Of(state *record.State) Outage {
-	written := state.Created.When().Time()
-	o := Outage{Extent: cmp.Or(state.Shown(FieldExtent).AsText(), Down), From: cmp.Or(state.Time(trait.FieldStart), written), To: state.Time(trait.FieldEnd)}
-	o.Announced = o.Extent == Maintenance && written.Before(o.From)
+	created := state.Created.When().Time()
+	o := Outage{Extent: cmp.Or(state.Shown(FieldExtent).AsText(), Down), From: cmp.Or(state.Time(trait.FieldStart), created), To: state.Time(trait.FieldEnd)}
+	o.Announced = o.Extent == Maintenance && created.Before(o.From)
 	return o
 }
 
-// leeway keeps what somebody has just reported from looking like the future to a laptop whose clock is a little behind.
-const leeway = time.Minute
+// clockSkew keeps a just-reported time from looking like the future on a device whose clock is slightly behind.
+const clockSkew = time.Minute
 
-// Over reports whether it has ended by an instant.
-func (o Outage) Over(now time.Time) bool { return !o.To.IsZero() && o.To.Before(now.Add(leeway)) }
+// HasEnded reports whether the outage has ended by now.
+func (o Outage) Over(now time.Time) bool { return !o.To.IsZero() && o.To.Before(now.Add(clockSkew)) }
 
-// Lasts reports whether it has begun and is not over.
-func (o Outage) Lasts(now time.Time) bool { return o.From.Before(now.Add(leeway)) && !o.Over(now) }
+// IsOngoing reports whether the outage has begun and not ended.
+func (o Outage) Lasts(now time.Time) bool { return o.From.Before(now.Add(clockSkew)) && !o.Over(now) }
 
-// ExtentAt gives the gravest extent among the outages that last at an instant; "": none does.
+// ExtentAt returns the most severe extent among the ongoing outages, or "" if there are none.
 func ExtentAt(outages []Outage, now time.Time) string {
 	for _, extent := range []string{Down, Maintenance, Impaired} {
 		if slices.ContainsFunc(outages, func(o Outage) bool { return o.Extent == extent && o.Lasts(now) }) {
@@ -84,7 +84,7 @@ func ExtentAt(outages []Outage, now time.Time) string {
 	return ""
 }
 
-// Absorb has an outage last as long as another of its extent that began within it, and reports whether that was so.
+// Absorb extends the outage to cover next if that has the same extent and began before this one ended. It reports whether it did.
 func (o *Outage) Absorb(next Outage) bool {
 	if next.Extent != o.Extent || !o.To.IsZero() && next.From.After(o.To) {
 		return false

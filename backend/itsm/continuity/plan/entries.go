@@ -14,7 +14,9 @@ import (
 	"holdfast/backend/itsm/continuity/bia"
 )
 
-// Entries of an event's lists hold texts and numbers only, several texts as lines: so they pass through an export unchanged.
+// Actions of a timeline entry.
+//
+// The entries in an event's lists hold only texts and numbers, with lists of texts as lines, so that they survive an export unchanged.
 
 // What people say of a step.
 const (
@@ -22,48 +24,48 @@ const (
 	Done     = "done"
 	Skipped  = "skipped"
 	Reopened = "reopened"
-	Noted    = "noted" // also of the event as a whole
+	Noted    = "noted" // may also concern the event as a whole
 )
 
-// Tick is one line of a timeline. Ticks are only ever added, so those of several laptops never conflict.
+// TimelineEntry is one line of an event's timeline. Entries are only ever appended, so those from several devices never conflict.
 type Tick struct {
 	ID, By                   record.ID
-	At                       time.Time // zero in a new one: when it is written
+	At                       time.Time // in a new entry, zero means the time of saving
 	Step, What, Answer, Text string
-	EnteredBy                record.ID // where that is not who did it
+	EnteredBy                record.ID // set if somebody entered it on behalf of By
 	Undoes                   []record.ID
 }
 
-// Value gives the entry of a new tick.
+// Value encodes a new timeline entry.
 func (t *Tick) Value() record.Value {
 	named := map[string]record.Value{
-		"step": record.Text(t.Step), "what": record.Text(t.What), "answer": record.Text(t.Answer), trait.ItemText: record.Text(t.Text), "undoes": idLines(t.Undoes...),
+		"step": record.Text(t.Step), "what": record.Text(t.What), "answer": record.Text(t.Answer), trait.ItemText: record.Text(t.Text), "undoes": encodeIDs(t.Undoes...),
 	}
 	if t.By != (record.ID{}) {
-		named["for"] = idLines(t.By)
+		named["for"] = encodeIDs(t.By)
 	}
 	if !t.At.IsZero() {
 		named["happened"] = record.Integer(t.At.Unix())
 	}
-	return entry(named)
+	return entryValue(named)
 }
 
-func tickIn(item record.Item) Tick {
+func decodeTimelineEntry(item record.Item) Tick {
 	named := item.Value.AsNamed()
-	tick := Tick{
+	decoded := Tick{
 		ID: item.ID, By: item.Author, At: item.When().Time(), Step: named["step"].AsText(), What: named["what"].AsText(),
-		Answer: named["answer"].AsText(), Text: named[trait.ItemText].AsText(), Undoes: idsIn(named["undoes"]),
+		Answer: named["answer"].AsText(), Text: named[trait.ItemText].AsText(), Undoes: decodeIDs(named["undoes"]),
 	}
-	if other := cmp.Or(idsIn(named["for"])...); other != (record.ID{}) && other != tick.By {
-		tick.By, tick.EnteredBy = other, tick.By
+	if other := cmp.Or(decodeIDs(named["for"])...); other != (record.ID{}) && other != decoded.By {
+		decoded.By, decoded.EnteredBy = other, decoded.By
 	}
-	if seconds := named["happened"].AsInteger(); seconds > 0 && seconds < tick.At.Unix() {
-		tick.At = time.Unix(seconds, 0).UTC()
+	if seconds := named["happened"].AsInteger(); seconds > 0 && seconds < decoded.At.Unix() {
+		decoded.At = time.Unix(seconds, 0).UTC()
 	}
-	return tick
+	return decoded
 }
 
-// CourseEntries gives what an event keeps of its plan's steps: a later change of the plan does not rewrite what happened.
+// EncodeSteps returns the snapshot of a plan's steps that an event stores, so that later edits of the plan do not rewrite history.
 func CourseEntries(steps []Step) []record.Value {
 	entries := make([]record.Value, len(steps))
 	for i := range steps {
@@ -72,24 +74,25 @@ func CourseEntries(steps []Step) []record.Value {
 		for _, condition := range step.OnlyIf {
 			conditions = append(conditions, condition.Decision+" "+condition.Answer)
 		}
-		entries[i] = entry(map[string]record.Value{
+		entries[i] = entryValue(map[string]record.Value{
 			"place": record.Integer(int64(i)), "key": record.Text(step.Key), trait.ItemText: record.Text(step.Title), "from": record.Text(step.From),
-			trait.ItemMinutes: record.Integer(int64(step.Minutes)), "role": idLines(step.Role), "after": lines(step.After),
-			"restores": idLines(step.Restores...), "answers": lines(step.Answers), "only_if": lines(conditions),
+			trait.ItemMinutes: record.Integer(int64(step.Minutes)), "role": encodeIDs(step.Role), "after": encodeLines(step.After),
+			"restores": encodeIDs(step.Restores...), "answers": encodeLines(step.Answers), "only_if": encodeLines(conditions),
 		})
 	}
 	return entries
 }
 
-func courseOf(event *record.State) (steps []Step) {
+// decodeSteps returns the steps that an event record stores, in their original order.
+func decodeSteps(event *record.State) (steps []Step) {
 	places := map[string]int64{}
 	for _, item := range event.Fields[FieldCourse].Items {
 		named := item.Value.AsNamed()
 		step := Step{
 			Key: named["key"].AsText(), Title: named[trait.ItemText].AsText(), From: named["from"].AsText(), Minutes: boundedMinutes(named[trait.ItemMinutes]),
-			Role: cmp.Or(idsIn(named["role"])...), After: linesIn(named["after"]), Restores: idsIn(named["restores"]), Answers: linesIn(named["answers"]),
+			Role: cmp.Or(decodeIDs(named["role"])...), After: decodeLines(named["after"]), Restores: decodeIDs(named["restores"]), Answers: decodeLines(named["answers"]),
 		}
-		for _, line := range linesIn(named["only_if"]) {
+		for _, line := range decodeLines(named["only_if"]) {
 			decision, answer, _ := strings.Cut(line, " ")
 			step.OnlyIf = append(step.OnlyIf, Condition{Decision: decision, Answer: answer})
 		}
@@ -100,35 +103,36 @@ func courseOf(event *record.State) (steps []Step) {
 	return steps
 }
 
-// ObjectiveEntry gives what an event keeps of what was promised for a service.
+// EncodeObjective returns the snapshot of a service's RTO and RPO that an event stores.
 func ObjectiveEntry(service record.ID, objective bia.Objective) record.Value {
-	named := map[string]record.Value{"service": idLines(service), "rto": record.Integer(int64(objective.RTO))}
+	named := map[string]record.Value{"service": encodeIDs(service), "rto": record.Integer(int64(objective.RTO))}
 	if objective.HasRPO {
 		named["rpo"] = record.Integer(int64(objective.RPO))
 	}
-	return entry(named)
+	return entryValue(named)
 }
 
-func objectiveIn(value record.Value) (service record.ID, objective bia.Objective) {
+func decodeObjective(value record.Value) (service record.ID, objective bia.Objective) {
 	named := value.AsNamed()
-	return cmp.Or(idsIn(named["service"])...), bia.Objective{RTO: boundedMinutes(named["rto"]), RPO: boundedMinutes(named["rpo"]), HasRPO: len(named["rpo"]) > 0}
+	return cmp.Or(decodeIDs(named["service"])...), bia.Objective{RTO: boundedMinutes(named["rto"]), RPO: boundedMinutes(named["rpo"]), HasRPO: len(named["rpo"]) > 0}
 }
 
-func entry(named map[string]record.Value) record.Value {
+// entryValue encodes a map without its empty values.
+func entryValue(named map[string]record.Value) record.Value {
 	maps.DeleteFunc(named, func(_ string, value record.Value) bool { return len(value) == 0 })
 	return record.Named(named)
 }
 
-func lines(texts []string) record.Value { return record.Text(strings.Join(texts, "\n")) }
+func encodeLines(texts []string) record.Value { return record.Text(strings.Join(texts, "\n")) }
 
-func linesIn(value record.Value) []string {
+func decodeLines(value record.Value) []string {
 	return strings.FieldsFunc(value.AsText(), func(r rune) bool { return r == '\n' })
 }
 
-func idLines(ids ...record.ID) record.Value { return lines(uuid.UUIDs(ids).Strings()) }
+func encodeIDs(ids ...record.ID) record.Value { return encodeLines(uuid.UUIDs(ids).Strings()) }
 
-func idsIn(value record.Value) (ids []record.ID) {
-	for _, line := range linesIn(value) {
+func decodeIDs(value record.Value) (ids []record.ID) {
+	for _, line := range decodeLines(value) {
 		if id, err := uuid.Parse(line); err == nil {
 			ids = append(ids, id)
 		}

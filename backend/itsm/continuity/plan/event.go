@@ -11,28 +11,30 @@ import (
 	"holdfast/backend/itsm/continuity/bia"
 )
 
-// usualTakeUp holds where a plan says nothing.
-const usualTakeUp = 15 * time.Minute
+// defaultAcknowledgeTimeout applies if a plan does not say when a step passes to the deputy.
+const defaultAcknowledgeTimeout = 15 * time.Minute
 
-// Event is a plan that is carried out. People who are cut off from each other each start it, so it may consist of several records.
+// Event is one activation of a plan. People who cannot reach each other may each activate the plan, so an event can consist of several
+// records.
 type Event struct {
-	Records  []*record.State // the first to be made first
-	Start    time.Time       // of the outage
-	Declared time.Time       // when somebody started the plan
-	Ended    time.Time       // zero: it runs
-	LastCopy time.Time
-	TakeUp   time.Duration
-	RTO      int // in minutes; 0: there is none
-	Steps    []Step
-	Services map[record.ID]bia.Objective
-	Ticks    []Tick // oldest first
+	Records            []*record.State // oldest first
+	Start              time.Time       // when the outage began
+	Declared           time.Time       // when the plan was activated
+	Ended              time.Time       // zero while the event is active
+	LastCopy           time.Time
+	AcknowledgeTimeout time.Duration
+	RTO                int // in minutes; 0 if there is none
+	Steps              []Step
+	Services           map[record.ID]bia.Objective
+	Ticks              []Tick // oldest first
 }
 
-// Together sorts the records of a plan's events, oldest first, into events: one that was started while another of the same occasion ran belongs to that.
+// GroupEventRecords groups a plan's event records, given oldest first, into events. A record joins an event if it has the same occasion
+// and was created while that event was active.
 func Together(states []*record.State) (events [][]*record.State) {
 	for _, state := range states {
 		at := slices.IndexFunc(events, func(event []*record.State) bool {
-			first := max(slices.IndexFunc(event, isMeant), 0)
+			first := max(slices.IndexFunc(event, isNotCancelled), 0)
 			ended := EndOf(event[first : first+1])
 			return event[0].Shown(FieldOccasion).Equal(state.Shown(FieldOccasion)) && (ended.IsZero() || state.Created.When().Time().Before(ended))
 		})
@@ -45,13 +47,15 @@ func Together(states []*record.State) (events [][]*record.State) {
 	return events
 }
 
-// isMeant reports whether nobody has called a record of an event off.
-func isMeant(state *record.State) bool { return state.Shown(trait.FieldStatus).AsText() != Cancelled }
+// isNotCancelled reports whether an event record has not been cancelled.
+func isNotCancelled(state *record.State) bool {
+	return state.Shown(trait.FieldStatus).AsText() != Cancelled
+}
 
-// CalledOff reports whether all records of an event were.
-func CalledOff(states []*record.State) bool { return !slices.ContainsFunc(states, isMeant) }
+// IsCancelled reports whether all records of an event are cancelled.
+func CalledOff(states []*record.State) bool { return !slices.ContainsFunc(states, isNotCancelled) }
 
-// EndOf gives when the last of an event's records ended; zero: one of them runs.
+// EndOf returns when the last of an event's records ended, or zero if one is still active.
 func EndOf(states []*record.State) (ended time.Time) {
 	for _, state := range states {
 		status := state.Fields[trait.FieldStatus].Values
@@ -62,27 +66,28 @@ func EndOf(states []*record.State) (ended time.Time) {
 		if status[0].Value.AsText() == Closed {
 			at = cmp.Or(state.Time(trait.FieldResolvedAt), at)
 		}
-		ended = later(ended, at)
+		ended = maxTime(ended, at)
 	}
 	return ended
 }
 
-// RecordsOf gives all records of the event that one belongs to.
+// RecordsOf returns all records of the event to which a record belongs.
 func RecordsOf(records Records, state *record.State) []*record.State {
 	for _, event := range Together(records.Naming(KindEvent, FieldPlan, state.Shown(FieldPlan).AsRef())) {
-		if slices.ContainsFunc(event, func(one *record.State) bool { return one.ID == state.ID }) {
+		if slices.ContainsFunc(event, func(other *record.State) bool { return other.ID == state.ID }) {
 			return event
 		}
 	}
 	return []*record.State{state}
 }
 
-// EventOf reads the records of one event. Where they were started from different versions of the plan, it has the steps of all.
+// EventOf combines the records of one event. If they were created from different versions of the plan, the event has the steps of all
+// versions.
 func EventOf(states []*record.State) *Event {
 	first := states[0]
 	e := &Event{
 		Records: states, Declared: first.Created.When().Time(), Ended: EndOf(states), RTO: boundedMinutes(first.Shown(bia.FieldRTO)),
-		TakeUp: cmp.Or(time.Duration(boundedMinutes(first.Shown(FieldTakeUpMinutes)))*time.Minute, usualTakeUp), Services: map[record.ID]bia.Objective{},
+		AcknowledgeTimeout: cmp.Or(time.Duration(boundedMinutes(first.Shown(FieldTakeUpMinutes)))*time.Minute, defaultAcknowledgeTimeout), Services: map[record.ID]bia.Objective{},
 	}
 	e.Start = e.Declared
 	known := map[string]bool{}
@@ -90,43 +95,44 @@ func EventOf(states []*record.State) *Event {
 		if start := state.Time(trait.FieldStart); !start.IsZero() && start.Before(e.Start) {
 			e.Start = start
 		}
-		e.LastCopy = cmp.Or(e.LastCopy, state.Time(FieldLastCopy))
-		for _, step := range courseOf(state) {
+		e.LastCopy = cmp.Or(e.LastCopy, state.Time(FieldLastBackup))
+		for _, step := range decodeSteps(state) {
 			if !known[step.Key] {
 				known[step.Key] = true
 				e.Steps = append(e.Steps, step)
 			}
 		}
 		for _, item := range state.Fields[FieldObjectives].Items {
-			service, objective := objectiveIn(item.Value)
+			service, objective := decodeObjective(item.Value)
 			e.Services[service] = cmp.Or(e.Services[service], objective)
 		}
 		for _, item := range state.Fields[FieldTicks].Items {
-			e.Ticks = append(e.Ticks, tickIn(item))
+			e.Ticks = append(e.Ticks, decodeTimelineEntry(item))
 		}
 	}
 	slices.SortStableFunc(e.Ticks, func(a, b Tick) int { return a.At.Compare(b.At) })
 	return e
 }
 
-// standingTicks gives by step what was said of its progress and not taken back.
-func (e *Event) standingTicks() map[string][]Tick {
+// progressEntries returns, by step key, the begun, done and skipped entries that have not been undone.
+func (e *Event) progressEntries() map[string][]Tick {
 	undone := map[record.ID]bool{}
 	for _, tick := range e.Ticks {
 		for _, id := range tick.Undoes {
 			undone[id] = true
 		}
 	}
-	standing := map[string][]Tick{}
+	byStep := map[string][]Tick{}
 	for _, tick := range e.Ticks {
 		if !undone[tick.ID] && (tick.What == Begun || tick.What == Done || tick.What == Skipped) {
-			standing[tick.Step] = append(standing[tick.Step], tick)
+			byStep[tick.Step] = append(byStep[tick.Step], tick)
 		}
 	}
-	return standing
+	return byStep
 }
 
-// Complete checks a new tick, and has one that reopens a step name what it takes back: what others did unseen stands. It gives why it is refused, or "".
+// PrepareEntry validates a new timeline entry and returns why it is refused, or "". An entry that reopens a step is made to list the
+// entries that it undoes, so that concurrent entries by others survive.
 func (e *Event) Complete(tick *Tick, now time.Time) string {
 	at := slices.IndexFunc(e.Steps, func(s Step) bool { return s.Key == tick.Step })
 	switch {
@@ -142,19 +148,19 @@ func (e *Event) Complete(tick *Tick, now time.Time) string {
 		return "This step is a decision. Choose one of its answers."
 	}
 	if tick.What == Reopened {
-		for _, seen := range e.standingTicks()[tick.Step] {
+		for _, seen := range e.progressEntries()[tick.Step] {
 			tick.Undoes = append(tick.Undoes, seen.ID)
 		}
 	}
 	return ""
 }
 
-// TakesPart reports whether a mutation only adds to the timeline of an event, which everybody in the room may.
+// IsParticipantMutation reports whether a mutation only appends to an event's timeline or attachments, which every participant may do.
 func TakesPart(kind string, m *record.Mutation) bool {
 	return kind == KindEvent && m.Op == record.OpAppend && (m.Field == FieldTicks || m.Field == attachment.Field)
 }
 
-// RTO gives within how many minutes a plan is to be through: its own objective, or else the longest of its services. 0: there is none.
+// RTO returns a plan's recovery time objective in minutes: its own, or else the longest of its services. It is 0 if there is none.
 func RTO(plan *record.State, services []record.ID, objectives map[record.ID]bia.Objective) int {
 	longest := 0
 	for _, service := range services {

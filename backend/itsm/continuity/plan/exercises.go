@@ -9,33 +9,34 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// usualExerciseMonths hold where a plan says nothing.
-const usualExerciseMonths = 12
+// defaultExerciseMonths applies if a plan sets no exercise interval.
+const defaultExerciseMonths = 12
 
-// proves reports whether an event counts as an exercise of its plan: it was brought to an end, and not without a step being done.
-func proves(states []*record.State) bool {
+// countsAsExercise reports whether an event has ended, was not cancelled, and had at least one step done.
+func countsAsExercise(states []*record.State) bool {
 	worked := func(state *record.State) bool {
-		return slices.ContainsFunc(state.Fields[FieldTicks].Items, func(item record.Item) bool { return tickIn(item).What == Done })
+		return slices.ContainsFunc(state.Fields[FieldTicks].Items, func(item record.Item) bool { return decodeTimelineEntry(item).What == Done })
 	}
 	return !EndOf(states).IsZero() && !CalledOff(states) && slices.ContainsFunc(states, worked)
 }
 
-// Exercised gives when a plan was last carried to its end, zero for never, and all services that it has ever brought back.
+// LastExercise returns when a plan was last carried out to its end (zero if never), and all services that its exercises have covered.
 func Exercised(records Records, plan record.ID) (last time.Time, services []record.ID) {
 	for _, event := range Together(records.Naming(KindEvent, FieldPlan, plan)) {
-		if !proves(event) {
+		if !countsAsExercise(event) {
 			continue
 		}
-		last = later(last, EndOf(event))
+		last = maxTime(last, EndOf(event))
 		for _, item := range event[0].Fields[FieldObjectives].Items {
-			service, _ := objectiveIn(item.Value)
+			service, _ := decodeObjective(item.Value)
 			services = append(services, service)
 		}
 	}
 	return last, services
 }
 
-// ExerciseDue gives when a plan is to be exercised next: some months after the last time, and at once where there was none. Zero: it is not in force.
+// ExerciseDue returns when a plan's next exercise is due: its interval after the last one, or from when it came into force if there was
+// none. It is zero if the plan is not in force.
 func ExerciseDue(plan *record.State, last time.Time) time.Time {
 	if plan.Shown(trait.FieldStatus).AsText() != InForce {
 		return time.Time{}
@@ -45,5 +46,5 @@ func ExerciseDue(plan *record.State, last time.Time) time.Time {
 	}
 	const monthsMax = 120
 	months := min(max(plan.Shown(FieldExerciseMonths).AsInteger(), 0), monthsMax)
-	return last.AddDate(0, cmp.Or(int(months), usualExerciseMonths), 0)
+	return last.AddDate(0, cmp.Or(int(months), defaultExerciseMonths), 0)
 }

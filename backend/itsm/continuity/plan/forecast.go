@@ -9,65 +9,66 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Standing is how far a step is.
-type Standing string
+// StepStatus is the status of a step in an event.
+type StepStatus string
 
-// The standings.
+// Step statuses.
 const (
-	Waiting  Standing = "waiting" // for other steps
-	Ready    Standing = "ready"
-	UnderWay Standing = "begun"
-	Finished Standing = "done"
-	LeftOut  Standing = "left_out" // somebody said that it is not needed, or a decision went the other way
+	Waiting  StepStatus = "waiting" // its prerequisites are not finished
+	Ready    StepStatus = "ready"
+	UnderWay StepStatus = "begun"
+	Finished StepStatus = "done"
+	LeftOut  StepStatus = "left_out" // it was skipped, or a decision ruled it out
 )
 
-// Progress is a step with its times: actual ones as far as there are any, and expected ones for the rest.
+// Progress is a step with its times: the actual ones where known, otherwise the expected ones.
 type Progress struct {
 	*Step
-	Standing          Standing
+	Standing          StepStatus
 	Ready, Begin, End time.Time
-	// Delay is its own: its end less the time at which it was ready and its planned time. It is zero while it waits for others.
+	// Delay is the delay that the step itself caused: its end minus its ready time and planned duration. It is zero while the step
+	// waits for others.
 	Delay time.Duration
-	// Slack is how much later it may end without the whole ending later. The critical path has none.
-	Slack    time.Duration
-	Person   record.ID   // whose it is
-	ToDeputy bool        // the role's holder did not take it up in time
-	By       []record.ID // all who began or did it
-	Given    []string    // the answers to a decision: several where people decided apart
-	Behind   *Progress   // the step that keeps its person from beginning
+	// Slack is how much later the step may end without delaying the event. It is zero on the critical path.
+	Slack     time.Duration
+	Person    record.ID   // the responsible person
+	ToDeputy  bool        // the role's holder did not start it in time
+	By        []record.ID // everybody who began or finished it
+	Given     []string    // the answers to a decision; several if people decided offline
+	BlockedBy *Progress   // the step that keeps the responsible person busy
 
-	before, behind []*Progress
-	timed, over    bool
-	turn           time.Time // when its person is free for it
+	predecessors, successors []*Progress
+	scheduled, complete      bool
+	personFreeAt             time.Time // when the responsible person becomes free
 }
 
-// Forecast is how an event stands at an instant.
+// Forecast is the actual and expected schedule of an event at one point in time.
 type Forecast struct {
 	Steps []Progress
 	Start time.Time
-	End   time.Time               // of the last step
-	Back  map[record.ID]time.Time // by service
+	End   time.Time               // when the last step ends
+	Back  map[record.ID]time.Time // when each service is restored
 }
 
-// Minutes gives a duration to the nearest minute.
+// Minutes rounds a duration to the nearest minute.
 func Minutes(d time.Duration) int { return int(d.Round(time.Minute) / time.Minute) }
 
-// Recovery gives the minutes from the start until the last service is back, or without services until the last step is done.
+// RecoveryMinutes returns the time from the start until the last service is restored or, without services, until the last step ends.
 func (f *Forecast) Recovery() int {
 	if len(f.Back) == 0 {
 		return Minutes(f.End.Sub(f.Start))
 	}
 	last := f.Start
 	for _, back := range f.Back {
-		last = later(last, back)
+		last = maxTime(last, back)
 	}
 	return Minutes(last.Sub(f.Start))
 }
 
-// Open reports whether there is still something to do about a step.
+// IsOpen reports whether a step is neither finished nor left out.
 func (p *Progress) Open() bool { return p.Standing != Finished && p.Standing != LeftOut }
 
-// Free gives who holds one of some roles, or stands in for it, and has no step in hand; in no order.
+// IdlePeople returns, in no particular order, the holders and deputies of the roles who have no ready or running step.
 func (f *Forecast) Free(roles map[record.ID]Role) []record.ID {
 	free := map[record.ID]bool{}
 	for _, role := range roles {
@@ -82,19 +83,19 @@ func (f *Forecast) Free(roles map[record.ID]Role) []record.ID {
 	return slices.Collect(maps.Keys(free))
 }
 
-// Forecast reckons when each step ends. A person does one thing at a time, whatever can begin first comes first, and a decision that is open counts with its
-// longest way.
+// Forecast computes when each step ends. A person does one step at a time, the step that can start first goes first, and an open
+// decision counts with its longest branch.
 func (e *Event) Forecast(roles map[record.ID]Role, now time.Time) *Forecast {
 	f := &Forecast{Steps: make([]Progress, len(e.Steps)), Start: e.Start, End: e.Start, Back: map[record.ID]time.Time{}}
-	ticks, byKey := e.standingTicks(), map[string]*Progress{}
+	entries, byKey := e.progressEntries(), map[string]*Progress{}
 	for i := range e.Steps {
 		p := &f.Steps[i]
 		p.Step = &e.Steps[i]
-		p.follow(byKey)
-		p.take(ticks[p.Key], now)
-		p.stand(byKey, e.Start)
+		p.linkPrerequisites(byKey)
+		p.applyTimeline(entries[p.Key], now)
+		p.deriveStatus(byKey, e.Start)
 		role := roles[p.Role]
-		p.ToDeputy = p.Standing == Ready && role.Deputy != record.ID{} && now.Sub(later(p.Ready, e.Declared)) >= e.TakeUp
+		p.ToDeputy = p.Standing == Ready && role.Deputy != record.ID{} && now.Sub(maxTime(p.Ready, e.Declared)) >= e.AcknowledgeTimeout
 		if p.ToDeputy {
 			p.Person = role.Deputy
 		}
@@ -103,19 +104,19 @@ func (e *Event) Forecast(roles map[record.ID]Role, now time.Time) *Forecast {
 	}
 	order := f.schedule(now)
 	if !e.Ended.IsZero() {
-		f.endBy(e.Ended)
+		f.clampTo(e.Ended)
 	}
 	for _, p := range slices.Backward(order) {
 		p.Slack = f.End.Sub(p.End)
-		for _, next := range p.behind {
+		for _, next := range p.successors {
 			p.Slack = min(p.Slack, max(next.Begin.Sub(p.End), 0)+next.Slack)
 		}
 	}
 	return f
 }
 
-// endBy has nothing take longer than until somebody said that all works again, whichever steps nobody ticked.
-func (f *Forecast) endBy(ended time.Time) {
+// clampTo caps the forecast at the time when the event was declared over, even if some steps were never marked as done.
+func (f *Forecast) clampTo(ended time.Time) {
 	cut := func(at time.Time) time.Time {
 		if at.After(ended) {
 			return ended
@@ -133,28 +134,29 @@ func (f *Forecast) endBy(ended time.Time) {
 	}
 }
 
-func (p *Progress) follow(earlier map[string]*Progress) {
+// linkPrerequisites connects a step with its predecessors among the earlier steps.
+func (p *Progress) linkPrerequisites(earlier map[string]*Progress) {
 	for _, key := range p.After {
-		if before := earlier[key]; before != nil && !slices.Contains(p.before, before) {
-			p.before = append(p.before, before)
-			before.behind = append(before.behind, p)
+		if before := earlier[key]; before != nil && !slices.Contains(p.predecessors, before) {
+			p.predecessors = append(p.predecessors, before)
+			before.successors = append(before.successors, p)
 		}
 	}
 }
 
-// take reads what people said of a step, oldest first. That somebody did it counts more than that another one found it needless.
-func (p *Progress) take(ticks []Tick, now time.Time) {
+// applyTimeline sets a step's status and times from its timeline entries, oldest first. Done takes precedence over skipped.
+func (p *Progress) applyTimeline(entries []Tick, now time.Time) {
 	first := map[string]time.Time{}
-	for _, tick := range ticks {
-		if _, said := first[tick.What]; !said {
-			first[tick.What] = tick.At
+	for _, logged := range entries {
+		if _, seen := first[logged.What]; !seen {
+			first[logged.What] = logged.At
 		}
-		if tick.What != Skipped && !slices.Contains(p.By, tick.By) {
-			p.By = append(p.By, tick.By)
+		if logged.What != Skipped && !slices.Contains(p.By, logged.By) {
+			p.By = append(p.By, logged.By)
 			p.Person = p.By[0]
 		}
-		if tick.Answer != "" && !slices.Contains(p.Given, tick.Answer) {
-			p.Given = append(p.Given, tick.Answer)
+		if logged.Answer != "" && !slices.Contains(p.Given, logged.Answer) {
+			p.Given = append(p.Given, logged.Answer)
 		}
 	}
 	switch {
@@ -163,13 +165,14 @@ func (p *Progress) take(ticks []Tick, now time.Time) {
 	case !first[Skipped].IsZero():
 		p.Standing, p.End = LeftOut, first[Skipped]
 	case !first[Begun].IsZero():
-		p.Standing, p.Begin, p.End = UnderWay, first[Begun], later(first[Begun].Add(p.planned()), now)
+		p.Standing, p.Begin, p.End = UnderWay, first[Begun], maxTime(first[Begun].Add(p.plannedDuration()), now)
 	}
 }
 
-// stand says from the steps before it how one stands that nobody has touched. One that is left out still lets those behind it wait for those before it.
-func (p *Progress) stand(earlier map[string]*Progress, start time.Time) {
-	free := !slices.ContainsFunc(p.before, func(before *Progress) bool { return !before.over })
+// deriveStatus sets the status of a step without timeline entries from its predecessors. The successors of a step that is left out
+// still wait for its predecessors.
+func (p *Progress) deriveStatus(earlier map[string]*Progress, start time.Time) {
+	free := !slices.ContainsFunc(p.predecessors, func(before *Progress) bool { return !before.complete })
 	ruledOut := slices.ContainsFunc(p.OnlyIf, func(c Condition) bool {
 		decision := earlier[c.Decision]
 		return decision != nil && !decision.Open() && !slices.Contains(decision.Given, c.Answer)
@@ -183,23 +186,23 @@ func (p *Progress) stand(earlier map[string]*Progress, start time.Time) {
 	default:
 		p.Standing = Waiting
 	}
-	p.over = p.Standing == Finished || p.Standing == LeftOut && free
+	p.complete = p.Standing == Finished || p.Standing == LeftOut && free
 	p.Ready = p.readyAt(start)
 	if p.Standing == LeftOut {
-		p.End = later(p.End, p.Ready)
+		p.End = maxTime(p.End, p.Ready)
 	}
 }
 
 func (p *Progress) readyAt(start time.Time) time.Time {
-	for _, before := range p.before {
-		start = later(start, before.End)
+	for _, before := range p.predecessors {
+		start = maxTime(start, before.End)
 	}
 	return start
 }
 
-func (p *Progress) planned() time.Duration { return time.Duration(p.Minutes) * time.Minute }
+func (p *Progress) plannedDuration() time.Duration { return time.Duration(p.Minutes) * time.Minute }
 
-// schedule gives every step its times, and the steps in the order in which they got them.
+// schedule computes the times of all steps and returns the steps in the order in which they were scheduled.
 func (f *Forecast) schedule(now time.Time) (order []*Progress) {
 	var due []*Progress
 	for i := range f.Steps {
@@ -207,57 +210,57 @@ func (f *Forecast) schedule(now time.Time) (order []*Progress) {
 		if p.Standing == UnderWay {
 			f.occupy(p)
 		}
-		if len(p.before) == 0 {
+		if len(p.predecessors) == 0 {
 			due = append(due, p)
 		}
 	}
 	for len(due) > 0 {
-		p := slices.MinFunc(due, func(a, b *Progress) int { return a.earliest(now).Compare(b.earliest(now)) })
+		p := slices.MinFunc(due, func(a, b *Progress) int { return a.earliestStart(now).Compare(b.earliestStart(now)) })
 		due = slices.DeleteFunc(due, func(other *Progress) bool { return other == p })
-		f.fix(p, now)
+		f.assignTimes(p, now)
 		order = append(order, p)
-		for _, next := range p.behind {
-			if !next.timed && !slices.ContainsFunc(next.before, func(before *Progress) bool { return !before.timed }) {
+		for _, next := range p.successors {
+			if !next.scheduled && !slices.ContainsFunc(next.predecessors, func(before *Progress) bool { return !before.scheduled }) {
 				next.Ready = next.readyAt(f.Start)
 				due = append(due, next)
 			}
 		}
 	}
 	last := map[record.ID]*Progress{}
-	for _, p := range order { // whoever is late with one step is late with their next
+	for _, p := range order { // a person's delay in one step carries over to their next
 		if !p.Open() || p.Person == (record.ID{}) {
 			continue
 		}
 		if before := last[p.Person]; before != nil && !before.excludes(p.Step) {
-			before.behind = append(before.behind, p)
+			before.successors = append(before.successors, p)
 		}
 		last[p.Person] = p
 	}
 	return order
 }
 
-func (p *Progress) untouched() bool { return p.Standing == Waiting || p.Standing == Ready }
+func (p *Progress) isNotStarted() bool { return p.Standing == Waiting || p.Standing == Ready }
 
-func (p *Progress) earliest(now time.Time) time.Time {
-	if !p.untouched() {
+func (p *Progress) earliestStart(now time.Time) time.Time {
+	if !p.isNotStarted() {
 		return time.Time{}
 	}
-	return later(later(p.Ready, now), p.turn)
+	return maxTime(maxTime(p.Ready, now), p.personFreeAt)
 }
 
-// readingTime is how long a step may be ready before whoever has not begun it is called late.
-const readingTime = 5 * time.Minute
+// startGracePeriod is how long a step may be ready and not started before it counts as delayed.
+const startGracePeriod = 5 * time.Minute
 
-// fix gives a step its times, once all before it have theirs.
-func (f *Forecast) fix(p *Progress, now time.Time) {
-	p.timed = true
+// assignTimes sets the times and delay of a step whose predecessors are all scheduled.
+func (f *Forecast) assignTimes(p *Progress, now time.Time) {
+	p.scheduled = true
 	switch {
-	case p.untouched():
-		p.Begin = p.earliest(now)
-		p.End = p.Begin.Add(p.planned())
+	case p.isNotStarted():
+		p.Begin = p.earliestStart(now)
+		p.End = p.Begin.Add(p.plannedDuration())
 		f.occupy(p)
 	case p.Standing == LeftOut:
-		p.End = later(p.End, p.Ready)
+		p.End = maxTime(p.End, p.Ready)
 		p.Begin = p.End
 	case p.Begin.IsZero():
 		p.Begin = p.Ready
@@ -265,35 +268,35 @@ func (f *Forecast) fix(p *Progress, now time.Time) {
 	if p.Begin.After(p.End) {
 		p.Begin = p.End
 	}
-	if !p.turn.After(later(p.Ready, now)) {
-		p.Behind = nil
+	if !p.personFreeAt.After(maxTime(p.Ready, now)) {
+		p.BlockedBy = nil
 	}
 	switch p.Standing {
 	case Ready:
-		if lying := now.Sub(p.Ready); lying >= readingTime {
-			p.Delay = lying
+		if waited := now.Sub(p.Ready); waited >= startGracePeriod {
+			p.Delay = waited
 		}
 	case UnderWay, Finished:
-		p.Delay = p.End.Sub(p.Ready) - p.planned()
+		p.Delay = p.End.Sub(p.Ready) - p.plannedDuration()
 	}
-	f.End = later(f.End, p.End)
+	f.End = maxTime(f.End, p.End)
 	for _, service := range p.Restores {
-		f.Back[service] = later(f.Back[service], p.End)
+		f.Back[service] = maxTime(f.Back[service], p.End)
 	}
 }
 
-// occupy keeps a step's person from their other ones until it ends.
+// occupy blocks the other steps of a step's person until it ends.
 func (f *Forecast) occupy(p *Progress) {
 	for i := range f.Steps {
 		other := &f.Steps[i]
 		theirs := p.Person != record.ID{} && (other.Person == p.Person || slices.Contains(p.By, other.Person))
-		if theirs && other.untouched() && !other.timed && !other.excludes(p.Step) && p.End.After(other.turn) {
-			other.turn, other.Behind = p.End, p
+		if theirs && other.isNotStarted() && !other.scheduled && !other.excludes(p.Step) && p.End.After(other.personFreeAt) {
+			other.personFreeAt, other.BlockedBy = p.End, p
 		}
 	}
 }
 
-func later(a, b time.Time) time.Time {
+func maxTime(a, b time.Time) time.Time {
 	if b.After(a) {
 		return b
 	}

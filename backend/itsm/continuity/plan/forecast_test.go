@@ -19,9 +19,9 @@ var outageStart = time.Date(2026, 3, 10, 8, 0, 0, 0, time.UTC)
 
 func minute(n int) time.Time { return outageStart.Add(time.Duration(n) * time.Minute) }
 
-// worked is the plan of the worked cases. Step n has the role n, which person n holds.
-func worked() (*Event, map[record.ID]Role) {
-	e, roles := &Event{Start: outageStart, Declared: outageStart, TakeUp: usualTakeUp}, map[record.ID]Role{}
+// exampleEvent returns the event that the examples use. Step n has role n, which person n holds.
+func exampleEvent() (*Event, map[record.ID]Role) {
+	e, roles := &Event{Start: outageStart, Declared: outageStart, AcknowledgeTimeout: defaultAcknowledgeTimeout}, map[record.ID]Role{}
 	after := []string{"", "1", "1", "2 3", "4", "5", "1"}
 	for i, minutes := range []int{15, 60, 45, 90, 30, 20, 10} {
 		id := record.ID{byte(i + 1)}
@@ -31,13 +31,13 @@ func worked() (*Event, map[record.ID]Role) {
 	return e, roles
 }
 
-func (e *Event) say(step int, what string, at int) *Tick {
+func (e *Event) addEntry(step int, what string, at int) *Tick {
 	e.Ticks = append(e.Ticks, Tick{ID: uuid.New(), By: record.ID{byte(step)}, Step: strconv.Itoa(step), What: what, At: minute(at)})
 	return &e.Ticks[len(e.Ticks)-1]
 }
 
 func TestThePlanAsWritten(t *testing.T) {
-	e, roles := worked()
+	e, roles := exampleEvent()
 	f := e.Forecast(roles, outageStart)
 	var path []string
 	for _, p := range f.Steps {
@@ -49,7 +49,7 @@ func TestThePlanAsWritten(t *testing.T) {
 		t.Errorf("%d minutes by %v, and 3 may slip %v", f.Recovery(), path, f.Steps[2].Slack)
 	}
 	roles[record.ID{3}] = roles[record.ID{2}]
-	if f = e.Forecast(roles, outageStart); f.Recovery() != 260 || f.Steps[2].Behind != &f.Steps[1] || f.Steps[1].Slack != 0 {
+	if f = e.Forecast(roles, outageStart); f.Recovery() != 260 || f.Steps[2].BlockedBy != &f.Steps[1] || f.Steps[1].Slack != 0 {
 		t.Errorf("with one person for 2 and 3: %d minutes, %+v", f.Recovery(), f.Steps[1:3])
 	}
 }
@@ -63,11 +63,11 @@ func TestWhoIsLateIsNotWhoWaited(t *testing.T) {
 		{[]int{15, 110, 60, 190, 220, 240, 25}, 240, map[string]int{"2": 35}},
 		{[]int{15, 75, 100, 210, 240, 260, 25}, 260, map[string]int{"3": 40, "4": 20}},
 	} {
-		for _, now := range []int{c.ends[3], 1000} { // foreseen as soon as 4 is done, and looked back on
-			e, roles := worked()
+		for _, now := range []int{c.ends[3], 1000} { // forecast as soon as step 4 is done, and in retrospect
+			e, roles := exampleEvent()
 			for i, end := range c.ends {
 				if end <= now {
-					e.say(i+1, Done, end)
+					e.addEntry(i+1, Done, end)
 				}
 			}
 			f, late := e.Forecast(roles, minute(now)), map[string]int{}
@@ -84,16 +84,16 @@ func TestWhoIsLateIsNotWhoWaited(t *testing.T) {
 }
 
 func TestAStepThatNobodyTakesUpGoesToTheDeputy(t *testing.T) {
-	e, roles := worked()
+	e, roles := exampleEvent()
 	holder, deputy := record.ID{1}, record.ID{9}
 	roles[holder] = Role{Holder: holder, Deputy: deputy}
-	e.Declared = minute(30) // nobody could take it up before
+	e.Declared = minute(30) // nobody could have started earlier
 	for now, want := range map[int]record.ID{44: holder, 45: deputy} {
 		if f := e.Forecast(roles, minute(now)); f.Steps[0].Person != want || slices.Contains(f.Free(roles), want) || f.Recovery() != now+215 {
 			t.Errorf("after %d minutes: %+v", now, f.Steps[0])
 		}
 	}
-	e.say(1, Begun, 46)
+	e.addEntry(1, Begun, 46)
 	if f := e.Forecast(roles, minute(50)); f.Steps[0].Person != holder || !slices.Contains(f.Free(roles), deputy) {
 		t.Errorf("the holder came after all: %+v", f.Steps[0])
 	}
@@ -101,11 +101,11 @@ func TestAStepThatNobodyTakesUpGoesToTheDeputy(t *testing.T) {
 
 func TestADecisionChoosesAWay(t *testing.T) {
 	for answers, want := range map[string]int{"": 230, "network": 215, "storage": 200, "network storage": 215} {
-		e, roles := worked()
+		e, roles := exampleEvent()
 		e.Steps[1].OnlyIf, e.Steps[2].OnlyIf = []Condition{{"1", "network"}}, []Condition{{"1", "storage"}}
 		roles[record.ID{3}] = roles[record.ID{2}]
 		for answer := range strings.FieldsSeq(answers) {
-			e.say(1, Done, 15).Answer = answer
+			e.addEntry(1, Done, 15).Answer = answer
 		}
 		if got := e.Forecast(roles, minute(15)).Recovery(); got != want {
 			t.Errorf("with %q: %d minutes, want %d", answers, got, want)
@@ -114,20 +114,20 @@ func TestADecisionChoosesAWay(t *testing.T) {
 }
 
 func TestAStepThatIsLeftOutLetsNobodyJumpTheQueue(t *testing.T) {
-	e, roles := worked()
-	e.say(4, Skipped, 0)
+	e, roles := exampleEvent()
+	e.addEntry(4, Skipped, 0)
 	if f := e.Forecast(roles, outageStart); f.Steps[4].Standing != Waiting || f.Recovery() != 125 {
 		t.Errorf("5 is %s, all takes %d", f.Steps[4].Standing, f.Recovery())
 	}
 }
 
 func TestReopeningTakesBackOnlyWhatItsAuthorSaw(t *testing.T) {
-	e, roles := worked()
-	e.say(1, Done, 5)
-	if why := e.Complete(e.say(1, Reopened, 9), minute(9)); why != "" || e.Forecast(roles, minute(9)).Steps[0].Standing != Ready {
+	e, roles := exampleEvent()
+	e.addEntry(1, Done, 5)
+	if why := e.Complete(e.addEntry(1, Reopened, 9), minute(9)); why != "" || e.Forecast(roles, minute(9)).Steps[0].Standing != Ready {
 		t.Fatalf("it is not open again: %q", why)
 	}
-	e.say(1, Done, 7).By = record.ID{2}
+	e.addEntry(1, Done, 7).By = record.ID{2}
 	if p := e.Forecast(roles, minute(10)).Steps[0]; p.Standing != Finished || !slices.Equal(p.By, []record.ID{{2}}) {
 		t.Errorf("what another one did unseen is gone: %+v", p)
 	}
@@ -135,7 +135,7 @@ func TestReopeningTakesBackOnlyWhatItsAuthorSaw(t *testing.T) {
 
 func TestAnyPlanKeepsItsOrderAndGivesNobodyTwoStepsAtOnce(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		e, roles := worked()
+		e, roles := exampleEvent()
 		for i := range e.Steps {
 			e.Steps[i].Minutes, e.Steps[i].Role = rapid.IntRange(0, 90).Draw(t, "minutes"), record.ID{rapid.ByteRange(1, 3).Draw(t, "role")}
 			e.Steps[i].After = rapid.SliceOfN(rapid.StringMatching("[1-7]"), 0, 3).Draw(t, "after")
@@ -165,7 +165,7 @@ func TestRolesThatCallEachOtherStayInTheCallTree(t *testing.T) {
 // The worst case: few people, and no step waits for another.
 func BenchmarkForecast(b *testing.B) {
 	for _, count := range []int{StepsMax / 10, StepsMax} {
-		e, roles := worked()
+		e, roles := exampleEvent()
 		for i := len(e.Steps); i < count; i++ {
 			e.Steps = append(e.Steps, Step{Key: strconv.Itoa(i + 1), Minutes: 5, Role: record.ID{byte(i%7 + 1)}})
 		}

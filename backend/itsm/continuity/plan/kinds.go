@@ -1,4 +1,5 @@
-// Package plan defines continuity plans: steps that wait for each other, the roles that take them, and the events in which a plan is carried out.
+// Package plan defines continuity plans: steps with dependencies, the emergency roles that perform them, and the events (exercises or
+// real emergencies) in which a plan is carried out.
 package plan
 
 import (
@@ -9,7 +10,7 @@ import (
 	"holdfast/backend/itsm/continuity/bia"
 )
 
-// The names of the kinds. All belong to the whole organisation: nobody knows beforehand whose laptop will be in the room.
+// Record kinds. All are shared by the whole organisation, because nobody knows in advance whose laptop will be at hand.
 const (
 	KindPlan  = "plan"
 	KindStep  = "plan_step"
@@ -19,22 +20,22 @@ const (
 
 // Fields of a plan.
 const (
-	FieldSite           = "applies_at" // empty: everywhere
-	FieldRestores       = "restores"   // the services that are back once it is done; of a step too
-	FieldLeadRole       = "lead_role"  // takes the steps that name no role
+	FieldSite           = "applies_at" // empty means all sites
+	FieldRestores       = "restores"   // the services that the plan restores; steps have it too
+	FieldLeadRole       = "lead_role"  // performs the steps that name no role
 	FieldTakeUpMinutes  = "take_up_minutes"
 	FieldExerciseMonths = "exercise_months"
 )
 
 // Fields of a step.
 const (
-	FieldPlan     = "of_plan" // of an event too
+	FieldPlan     = "of_plan" // events have it too
 	FieldMinutes  = "step_minutes"
 	FieldRole     = "step_role"
 	FieldAfter    = "step_after"
 	FieldContacts = "step_contacts"
 	FieldRunbook  = "step_runbook"
-	FieldIncludes = "includes" // the plan whose steps stand in its place
+	FieldIncludes = "includes" // the plan whose steps replace this step
 	FieldAnswers  = "step_answers"
 	FieldDecision = "if_decision"
 	FieldAnswer   = "if_answer"
@@ -45,16 +46,16 @@ const (
 	FieldHolder   = "held_by"
 	FieldDeputy   = "role_deputy"
 	FieldCalledBy = "called_by"
-	FieldHotline  = "hotline" // of a role that nobody of the organisation holds, such as a provider
+	FieldHotline  = "hotline" // for an external role, such as a provider
 )
 
 // Fields of an event.
 const (
 	FieldOccasion   = "occasion"
-	FieldCourse     = "course"     // the steps as they were when it began
-	FieldObjectives = "objectives" // and what was promised for each service
+	FieldCourse     = "course"     // a snapshot of the steps at activation
+	FieldObjectives = "objectives" // a snapshot of each service's RTO and RPO
 	FieldTicks      = "ticks"
-	FieldLastCopy   = "last_copy" // the age of the data that could be restored
+	FieldLastBackup = "last_copy" // the time of the last restorable backup
 	FieldResult     = "result"
 )
 
@@ -64,7 +65,7 @@ const (
 	Real     = "real"
 )
 
-// States of a plan, and of an event.
+// States of a plan, followed by those of an event.
 const (
 	Draft   = "draft"
 	InForce = "in_force"
@@ -76,19 +77,19 @@ const (
 	Cancelled = "cancelled"
 )
 
-// Kinds gives the definitions of this area.
+// Kinds returns the record kinds of this package.
 func Kinds() []record.Kind {
 	register, set, list := record.RuleRegister, record.RuleSet, record.RuleList
 	restores := record.Definition{Name: FieldRestores, Label: "Brings back", Rule: set, Type: record.TypeRef, Target: "service", Filter: true}
 	ofPlan := record.Definition{Name: FieldPlan, Label: "Continuity plan", Rule: register, Type: record.TypeRef, Target: KindPlan, Required: true, Facet: true}
-	takeUp := record.Definition{Name: FieldTakeUpMinutes, Label: "Minutes until the deputy", Rule: register, Type: record.TypeInteger}
+	acknowledgeMinutes := record.Definition{Name: FieldTakeUpMinutes, Label: "Minutes until the deputy", Rule: register, Type: record.TypeInteger}
 	return []record.Kind{
 		trait.Compose(record.Kind{
 			Name: KindPlan, Label: "Continuity plan", Prefix: "PLN", Shared: true, Title: trait.FieldTitle, Like: "ticket", Curated: true,
 			Fields: []record.Definition{
 				{Name: FieldSite, Label: "Applies at", Rule: register, Type: record.TypeRef, Target: identity.Site, Facet: true},
 				{Name: FieldLeadRole, Label: "Leading role", Rule: register, Type: record.TypeRef, Target: KindRole, Facet: true},
-				restores, bia.RTO(), takeUp,
+				restores, bia.RTO(), acknowledgeMinutes,
 				{Name: FieldExerciseMonths, Label: "Months between exercises", Rule: register, Type: record.TypeInteger},
 			},
 		}, trait.Numbered, trait.Titled, trait.Staged, trait.Owned, trait.Discussed, trait.Linked),
@@ -125,8 +126,8 @@ func Kinds() []record.Kind {
 					{Key: Exercise, Label: "Exercise"}, {Key: Real, Label: "Real emergency"},
 				}},
 				{Name: trait.FieldStart, Label: "Start", Rule: register, Type: record.TypeInstant},
-				{Name: FieldLastCopy, Label: "Last restorable copy", Rule: register, Type: record.TypeInstant},
-				bia.RTO(), takeUp,
+				{Name: FieldLastBackup, Label: "Last restorable copy", Rule: register, Type: record.TypeInstant},
+				bia.RTO(), acknowledgeMinutes,
 				{Name: FieldCourse, Label: "Planned steps", Rule: list, Type: record.TypeEntry},
 				{Name: FieldObjectives, Label: "Objectives", Rule: list, Type: record.TypeEntry},
 				{Name: FieldTicks, Label: "Timeline", Rule: list, Type: record.TypeEntry, Searchable: true},
@@ -136,7 +137,7 @@ func Kinds() []record.Kind {
 	}
 }
 
-// Lifecycles gives the states of plans and of events, and the steps between them.
+// Workflows returns the workflows of plans and events.
 func Lifecycles() []workflow.Definition {
 	return []workflow.Definition{{
 		Kind: KindPlan,
@@ -170,11 +171,11 @@ func Lifecycles() []workflow.Definition {
 	}}
 }
 
-// Records are those of one device.
+// Records gives access to the records on this device.
 type Records interface {
-	// One gives a record, also an archived one; nil: it is not here.
+	// One returns a record, even an archived one, or nil if it is not on this device.
 	One(id record.ID) *record.State
-	// Naming gives the records of a kind that have another one in a field, oldest first, without archived ones.
+	// Referring returns the unarchived records of a kind whose field refers to id, oldest first.
 	Naming(kind, field string, id record.ID) []*record.State
 }
 

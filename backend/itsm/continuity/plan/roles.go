@@ -5,13 +5,13 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Role is what somebody answers for in an emergency. People who have left hold none.
+// Role is an emergency role. Holder and Deputy are zero if that person has left the organisation.
 type Role struct {
 	ID, Holder, Deputy, CalledBy record.ID
 	Title, Hotline               string
 }
 
-// RoleOf reads a role; false: it is gone.
+// RoleOf reads a role. It returns false if the role is missing or archived.
 func RoleOf(records Records, id record.ID) (Role, bool) {
 	state := records.One(id)
 	if state == nil || state.Archived || state.Kind != KindRole {
@@ -32,25 +32,26 @@ func RoleOf(records Records, id record.ID) (Role, bool) {
 	return role, true
 }
 
-// RolesOf gives the roles that take some steps.
+// RolesOf returns the roles that perform the steps, by id.
 func RolesOf(records Records, steps []Step) map[record.ID]Role {
 	roles := map[record.ID]Role{}
 	for i := range steps {
-		if role, there := RoleOf(records, steps[i].Role); there {
+		if role, found := RoleOf(records, steps[i].Role); found {
 			roles[role.ID] = role
 		}
 	}
 	return roles
 }
 
-// Call is a role in the call tree.
-type Call struct {
+// CallTreeNode is a role's position in the call tree.
+type CallTreeNode struct {
 	Role
-	Depth int // how many calls lie before it
+	Depth int // the number of calls needed to reach it
 }
 
-// CallTree gives every role once, each followed by those that it calls. Roles that call each other begin a tree of their own: nobody is left out.
-func CallTree(roles []Role) (tree []Call) {
+// CallTree returns every role once, each followed by the roles that it calls. Roles that call each other in a cycle start their own
+// tree, so nobody is left out.
+func CallTree(roles []Role) (tree []CallTreeNode) {
 	calls, known, placed := map[record.ID][]Role{}, map[record.ID]bool{}, map[record.ID]bool{}
 	for _, role := range roles {
 		known[role.ID] = true
@@ -62,7 +63,7 @@ func CallTree(roles []Role) (tree []Call) {
 			return
 		}
 		placed[role.ID] = true
-		tree = append(tree, Call{Role: role, Depth: depth})
+		tree = append(tree, CallTreeNode{Role: role, Depth: depth})
 		for _, called := range calls[role.ID] {
 			place(called, depth+1)
 		}

@@ -11,29 +11,30 @@ import (
 	"github.com/yuin/goldmark/text"
 )
 
-// Section is a heading of a runbook with what stands below it, in Markdown.
+// Section is a heading of a runbook and the Markdown below it.
 type Section struct{ Title, Text string }
 
 var (
-	numbering = regexp.MustCompile(`^(?i:(?:step|schritt)\s+\d+[.):]?|\d+[.):])\s+`)
-	unmarked  = strings.NewReplacer("**", "", "`", "")
-	fileHead  = regexp.MustCompile(`(?s)\A---\n.*?\n---\n`)
-	underline = regexp.MustCompile(`\A(?:=+|-+) *(?:\n|\z)`)
+	numbering      = regexp.MustCompile(`^(?i:(?:step|schritt)\s+\d+[.):]?|\d+[.):])\s+`)
+	markupStripper = strings.NewReplacer("**", "", "`", "")
+	frontMatter    = regexp.MustCompile(`(?s)\A---\n.*?\n---\n`)
+	underline      = regexp.MustCompile(`\A(?:=+|-+) *(?:\n|\z)`)
 )
 
-// Outline reads a runbook as a plan, under its own title or else the one given. Its steps are its numbered headings, or else the items of its numbered lists, or
-// else its headings; a page with none of these is one step. All other text describes the plan.
-func Outline(title, markdown string) (whole Section, steps []Section) {
+// ParseRunbook converts a Markdown runbook into a plan, using title if the runbook has none. The steps are its numbered headings, or
+// else the items of its numbered lists, or else its second-level headings. A page with none of these becomes one step. All other text
+// becomes the plan's description.
+func Outline(title, markdown string) (overview Section, steps []Section) {
 	markdown = strings.NewReplacer("\ufeff", "", "\r\n", "\n", "\r", "\n", "\u00a0", " ").Replace(markdown)
-	markdown = fileHead.ReplaceAllString(markdown, "")
-	marks := marksIn(markdown)
-	isStep := stepsAmong(marks)
-	level := 0 // of the step that is being read; 0: none is
-	lead := "" // what stands under a heading above the next step, such as a warning
-	for i, m := range marks {
+	markdown = frontMatter.ReplaceAllString(markdown, "")
+	boundaries := findBoundaries(markdown)
+	isStep := stepPredicate(boundaries)
+	level := 0 // the level of the current step; 0 outside a step
+	lead := "" // text under a heading that precedes the next step, such as a warning
+	for i, m := range boundaries {
 		end := len(markdown)
-		if i+1 < len(marks) {
-			end = marks[i+1].at
+		if i+1 < len(boundaries) {
+			end = boundaries[i+1].at
 		}
 		_, below, _ := strings.Cut(markdown[m.at:end], "\n")
 		below = underline.ReplaceAllString(below, "")
@@ -44,46 +45,46 @@ func Outline(title, markdown string) (whole Section, steps []Section) {
 			lead = ""
 		case level > 0 && m.level > level:
 			steps[len(steps)-1].Text += markdown[m.at:end]
-		case m.level == 1 && whole.Title == "":
+		case m.level == 1 && overview.Title == "":
 			level = 0
-			whole.Title = m.title
-			whole.Text += below
-		case m.level > 0 && i+1 < len(marks) && marks[i+1].level > m.level && isStep(marks[i+1]):
+			overview.Title = m.title
+			overview.Text += below
+		case m.level > 0 && i+1 < len(boundaries) && boundaries[i+1].level > m.level && isStep(boundaries[i+1]):
 			lead = markdown[m.at:end]
 		default:
 			level = 0
-			whole.Text += markdown[m.at:end]
+			overview.Text += markdown[m.at:end]
 		}
 	}
-	whole = Section{Title: cmp.Or(whole.Title, title), Text: strings.TrimSpace(whole.Text)}
-	if len(steps) == 0 && whole.Text != "" {
-		return Section{Title: whole.Title}, []Section{whole}
+	overview = Section{Title: cmp.Or(overview.Title, title), Text: strings.TrimSpace(overview.Text)}
+	if len(steps) == 0 && overview.Text != "" {
+		return Section{Title: overview.Title}, []Section{overview}
 	}
 	for i := range steps {
 		steps[i].Text = strings.Trim(steps[i].Text, "\n")
 	}
-	return whole, steps
+	return overview, steps
 }
 
-// mark is a line at which a step may begin.
-type mark struct {
+// boundary is a line at which a step may begin.
+type boundary struct {
 	at, level int
 	title     string
 }
 
-// itemLevel puts the items of lists below all headings.
+// itemLevel ranks list items below all heading levels.
 const itemLevel = 7
 
-// marksIn gives the beginning of a text, its headings and its numbered items.
-func marksIn(markdown string) []mark {
-	marks := []mark{{}}
+// findBoundaries returns the start of the text, its headings and its numbered list items.
+func findBoundaries(markdown string) []boundary {
+	boundaries := []boundary{{}}
 	add := func(node ast.Node, level int) {
 		if node == nil || node.Lines().Len() == 0 {
 			return
 		}
 		line := node.Lines().At(0)
-		if title := strings.TrimSpace(unmarked.Replace(markdown[line.Start:line.Stop])); title != "" {
-			marks = append(marks, mark{at: strings.LastIndex(markdown[:line.Start], "\n") + 1, level: level, title: title})
+		if title := strings.TrimSpace(markupStripper.Replace(markdown[line.Start:line.Stop])); title != "" {
+			boundaries = append(boundaries, boundary{at: strings.LastIndex(markdown[:line.Start], "\n") + 1, level: level, title: title})
 		}
 	}
 	for node := goldmark.DefaultParser().Parse(text.NewReader([]byte(markdown))).FirstChild(); node != nil; node = node.NextSibling() {
@@ -96,18 +97,19 @@ func marksIn(markdown string) []mark {
 			}
 		}
 	}
-	return marks
+	return boundaries
 }
 
-func stepsAmong(marks []mark) func(mark) bool {
-	for _, isStep := range []func(mark) bool{
-		func(m mark) bool { return m.level < itemLevel && numbering.MatchString(m.title) },
-		func(m mark) bool { return m.level == itemLevel },
-		func(m mark) bool { return m.level == 2 },
+// stepPredicate chooses which boundaries are steps: the first style that occurs at least twice.
+func stepPredicate(boundaries []boundary) func(boundary) bool {
+	for _, isStep := range []func(boundary) bool{
+		func(m boundary) bool { return m.level < itemLevel && numbering.MatchString(m.title) },
+		func(m boundary) bool { return m.level == itemLevel },
+		func(m boundary) bool { return m.level == 2 },
 	} {
-		if first := slices.IndexFunc(marks, isStep); first >= 0 && slices.ContainsFunc(marks[first+1:], isStep) {
+		if first := slices.IndexFunc(boundaries, isStep); first >= 0 && slices.ContainsFunc(boundaries[first+1:], isStep) {
 			return isStep
 		}
 	}
-	return func(mark) bool { return false }
+	return func(boundary) bool { return false }
 }

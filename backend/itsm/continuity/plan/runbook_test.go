@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-var runbooksAsWritten = []string{
+var runbookStyles = []string{
 	"# Power\n\nFirst read.\n\n## 1. Call\n\n```\n## 9. no heading\n```\n\n### Whom\n\n## 2. Switch\n\nRed lever\n\n## If it fails\n\nWait.",
 	"\ufeff---\r\ntitle: x\r\n---\r\n# Power\r\nFirst read.\r\n## Step 1: Call\r\n## Schritt 2\u00a0Switch\r\nRed lever\r\n",
 	"Power\n=====\n\nFirst read.\n\nCall\n----\n\nSwitch\n------\nRed lever",
@@ -13,7 +13,7 @@ var runbooksAsWritten = []string{
 }
 
 func TestRunbooksAsPeopleWriteThemGiveOnePlan(t *testing.T) {
-	for _, text := range runbooksAsWritten {
+	for _, text := range runbookStyles {
 		whole, steps := Outline("Power", text)
 		if whole.Title != "Power" || !strings.HasPrefix(whole.Text, "First read.") ||
 			len(steps) != 2 || steps[0].Title != "Call" || steps[1].Title != "Switch" || strings.TrimSpace(steps[1].Text) != "Red lever" {
@@ -30,7 +30,7 @@ func TestAWarningStaysWithTheStepBelowIt(t *testing.T) {
 }
 
 func FuzzOutline(f *testing.F) {
-	for _, text := range runbooksAsWritten {
+	for _, text := range runbookStyles {
 		f.Add(text)
 	}
 	f.Fuzz(func(t *testing.T, text string) {

@@ -1,4 +1,5 @@
-// Package connection defines how nodes are in touch with other systems: mailboxes, directories, webhooks, the portal and scripts.
+// Package connection defines the connections to other systems (mailboxes, directories, webhooks, the portal and script tokens) and the
+// records that track their secrets, progress and deliveries.
 package connection
 
 import (
@@ -13,7 +14,7 @@ import (
 	"holdfast/backend/itsm/monitoring/alert"
 )
 
-// The kinds that people set up.
+// Record kinds that administrators configure.
 const (
 	KindMailbox   = "mailbox"
 	KindDirectory = "directory"
@@ -22,7 +23,7 @@ const (
 	KindToken     = "script_token"
 )
 
-// Their fields.
+// Fields of these kinds.
 const (
 	FieldCertificate = "trusted_certificate" // PEM
 	FieldPaused      = "paused"
@@ -39,9 +40,9 @@ const (
 	FieldURL         = "url"
 	FieldBase        = "search_base"
 	FieldFilter      = "search_filter"
-	FieldApplies     = "applies" // without it, a run only says what it would do
+	FieldApplies     = "applies" // if false, a directory sync is a dry run
 	FieldLeavers     = "leavers_allowed"
-	FieldKinds       = "hook_kinds" // empty: tickets
+	FieldKinds       = "hook_kinds" // empty means tickets
 	FieldColour      = "house_colour"
 	FieldDomains     = "house_domains"
 	FieldNoLinks     = "no_mail_links"
@@ -51,20 +52,20 @@ const (
 	FieldRights      = "token_rights"
 )
 
-// How a mailbox is signed in to.
+// Sign-in methods of a mailbox.
 const (
 	Password  = "password"
 	Microsoft = "microsoft"
 	Google    = "google"
 )
 
-// What a script may do.
+// Rights of a script token.
 const (
-	Reads  = "read"
-	Writes = "write"
+	ReadOnly = "read"
+	Writes   = "write"
 )
 
-// Kinds gives the definitions of this area.
+// Kinds returns the record kinds of this package.
 func Kinds() []record.Kind {
 	by := func(ways ...string) []record.Condition { return []record.Condition{{Field: FieldSignIn, Values: ways}} }
 	server := []record.Definition{
@@ -72,7 +73,7 @@ func Kinds() []record.Kind {
 		{Name: FieldPaused, Label: "Paused", Rule: record.RuleRegister, Type: record.TypeFlag},
 	}
 	return append([]record.Kind{
-		setUp(KindMailbox, "Mailbox", server, []record.Definition{
+		connectionKind(KindMailbox, "Mailbox", server, []record.Definition{
 			{Name: identity.FieldEmail, Label: "E-mail", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
 			{Name: FieldSignIn, Label: "Signs in with", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
 				{Key: Password, Label: "Password"},
@@ -91,7 +92,7 @@ func Kinds() []record.Kind {
 			{Name: FieldNoSurveys, Label: "Sends no surveys", Rule: record.RuleRegister, Type: record.TypeFlag},
 			identity.LanguageField(),
 		}),
-		setUp(KindDirectory, "Directory", server, []record.Definition{
+		connectionKind(KindDirectory, "Directory", server, []record.Definition{
 			{Name: FieldURL, Label: "Address (URL)", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
 			{Name: FieldUser, Label: "User name", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
 			{Name: FieldBase, Label: "Search base", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
@@ -99,11 +100,11 @@ func Kinds() []record.Kind {
 			{Name: FieldApplies, Label: "Take over changes", Rule: record.RuleRegister, Type: record.TypeFlag},
 			{Name: FieldLeavers, Label: "Leavers allowed in one run", Rule: record.RuleRegister, Type: record.TypeInteger},
 		}),
-		setUp(KindWebhook, "Webhook", server, []record.Definition{
+		connectionKind(KindWebhook, "Webhook", server, []record.Definition{
 			{Name: FieldURL, Label: "Address (URL)", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
 			{Name: FieldKinds, Label: "Kinds of records", Rule: record.RuleSet, Type: record.TypeText},
 		}),
-		setUp(KindPortal, "Portal", server, []record.Definition{
+		connectionKind(KindPortal, "Portal", server, []record.Definition{
 			{Name: FieldURL, Label: "Address (URL)", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldColour, Label: "Colour", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldDomains, Label: "Mail domains of the house", Rule: record.RuleSet, Type: record.TypeText},
@@ -113,29 +114,31 @@ func Kinds() []record.Kind {
 			{Name: FieldClient, Label: "Client id", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldSite, Label: "For the site", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Site},
 		}),
-		setUp(KindToken, "Script token", nil, []record.Definition{
+		connectionKind(KindToken, "Script token", nil, []record.Definition{
 			{Name: FieldActsAs, Label: "Acts as", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Person, Required: true},
 			{Name: FieldRights, Label: "May", Rule: record.RuleRegister, Type: record.TypeChoice, Required: true, Choices: []record.Choice{
-				{Key: Reads, Label: "Only read"},
+				{Key: ReadOnly, Label: "Only read"},
 				{Key: Writes, Label: "Read and write"},
 			}},
 			{Name: alert.FieldTokenUntil, Label: "Token holds until", Rule: record.RuleRegister, Type: record.TypeInstant, Required: true},
 			{Name: alert.FieldToken, Label: "Token", Rule: record.RuleRegister, Type: record.TypeEntry},
 		}),
-	}, clericalKinds()...)
+	}, bookkeepingKinds()...)
 }
 
-func setUp(name, label string, last, fields []record.Definition) record.Kind {
+// connectionKind defines a kind of connection whose own fields are followed by those in last.
+func connectionKind(name, label string, last, fields []record.Definition) record.Kind {
 	kind := record.Kind{Name: name, Label: label, Shared: true, Title: trait.FieldTitle, Fields: append(fields, last...)}
 	return trait.Compose(kind, trait.Titled, trait.Operating)
 }
 
-// Runs reports whether a connection is there and switched on.
+// IsActive reports whether a connection exists and is neither archived nor paused.
 func Runs(state *record.State) bool {
 	return state != nil && !state.Archived && !state.Shown(FieldPaused).AsFlag()
 }
 
-// Audience names whom a connection's secret is shown to. It is sealed with the secret: who points the connection elsewhere has to know it.
+// SecretAudience identifies the servers to which a connection's secret is presented. It is sealed together with the secret, so whoever
+// points the connection elsewhere must enter the secret again.
 func Audience(state *record.State) string {
 	audience := []string{state.ID.String()}
 	fields := map[string][]string{
@@ -147,7 +150,7 @@ func Audience(state *record.State) string {
 	return strings.Join(audience, " ")
 }
 
-// Servers gives where a mailbox is read and where it sends; "": it does not.
+// MailServers returns a mailbox's IMAP and SMTP servers. Either is empty if the mailbox does not receive or send.
 func Servers(mailbox *record.State) (imap, smtp string) {
 	switch mailbox.Text(FieldSignIn) {
 	case Microsoft:
@@ -158,7 +161,7 @@ func Servers(mailbox *record.State) (imap, smtp string) {
 	return mailbox.Text(FieldIMAP), mailbox.Text(FieldSMTP)
 }
 
-// Jobs gives what the leader does for a connection: In, Out, both or neither.
+// Jobs returns the jobs that the leader runs for a connection: Inbound, Outbound, both or neither.
 func Jobs(state *record.State) (jobs []string) {
 	imap, smtp := Servers(state)
 	if imap != "" || state.Kind == KindDirectory {
@@ -170,18 +173,18 @@ func Jobs(state *record.State) (jobs []string) {
 	return jobs
 }
 
-// Served names the kinds that nodes work for.
+// ServedKinds returns the kinds of connection that nodes serve.
 func Served() []string { return []string{KindMailbox, KindPortal, KindDirectory, KindWebhook} }
 
-// Means reports whether a word among a webhook's kinds means one.
+// MatchesKind reports whether a word in a webhook's list of kinds is the name, label, plural or prefix of a kind, ignoring case.
 func Means(word string, kind *record.Kind) bool {
 	return slices.ContainsFunc([]string{kind.Name, kind.Label, kind.Several(), kind.Prefix}, func(name string) bool { return strings.EqualFold(word, name) })
 }
 
-// PortalPath is where a gateway has the portal.
+// PortalPath is the URL path at which a gateway serves the portal.
 const PortalPath = "/portal/"
 
-// PortalAddress gives where people reach a portal, ending in PortalPath; "": nobody has said.
+// PortalAddress returns a portal's public URL, ending in PortalPath, or "" if no valid address is set.
 func PortalAddress(portal *record.State) string {
 	written := portal.Text(FieldURL)
 	if !strings.Contains(written, "://") {

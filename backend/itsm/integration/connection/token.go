@@ -10,10 +10,10 @@ import (
 
 const tokenPrefix = "HS1_"
 
-// Token gives a script's token, which names its record.
-func Token(of record.ID, drawn string) string { return tokenPrefix + of.String() + "_" + drawn }
+// FormatToken builds a script token from the id of its record and a random secret.
+func Token(id record.ID, secret string) string { return tokenPrefix + id.String() + "_" + secret }
 
-// TokenRecord gives the record that a token names; zero for anything else.
+// TokenRecord returns the record id in a token, or zero if the token is malformed.
 func TokenRecord(token string) record.ID {
 	named, _, _ := strings.Cut(strings.TrimPrefix(token, tokenPrefix), "_")
 	id, err := uuid.Parse(named)

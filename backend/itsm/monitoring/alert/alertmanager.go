@@ -7,9 +7,9 @@ import (
 	"time"
 )
 
-// readAlertmanager reads version 4 of its webhook, and Grafana's, which has the same shape.
-func readAlertmanager(body []byte) (signals []Signal, err error) {
-	var call struct {
+// parseAlertmanager parses version 4 of the Alertmanager webhook, and Grafana's, which has the same format.
+func parseAlertmanager(body []byte) (signals []Signal, err error) {
+	var payload struct {
 		GroupLabels     map[string]string
 		TruncatedAlerts int
 		Alerts          []struct {
@@ -18,25 +18,26 @@ func readAlertmanager(body []byte) (signals []Signal, err error) {
 			StartsAt, EndsAt                  time.Time
 		}
 	}
-	if err := json.Unmarshal(body, &call); err != nil {
-		return nil, unreadable(err, "These alerts are not as Alertmanager writes them: labels are texts, and times as in 2026-12-08T09:14:07Z.")
+	if err := json.Unmarshal(body, &payload); err != nil {
+		return nil, invalidPayload(err, "These alerts are not as Alertmanager writes them: labels are texts, and times as in 2026-12-08T09:14:07Z.")
 	}
-	group := listed(call.GroupLabels) // the tool's own key changes whenever somebody edits the route
-	for _, one := range call.Alerts {
-		labels, notes := one.Labels, one.Annotations
+	group := formatLabels(payload.GroupLabels) // the tool's own group key changes whenever its route is edited
+	for _, item := range payload.Alerts {
+		labels, annotations := item.Labels, item.Annotations
 		s := Signal{
-			Series: cmp.Or(one.Fingerprint, listed(labels)), Group: group, Clear: one.Status == "resolved", Start: one.StartsAt, Unlisted: call.TruncatedAlerts,
-			Title: cmp.Or(notes["summary"], labels["alertname"]+" "+labels["instance"]), Labels: labels,
-			Text: paragraphs(cmp.Or(notes["description"], notes["message"]), notes["runbook_url"], one.GeneratorURL, listed(labels)),
-			Host: hostIn(cmp.Or(labels["host"], labels["hostname"], labels["instance"])), Meaning: Meaning{Severity: severityOf(labels["severity"])},
+			Series: cmp.Or(item.Fingerprint, formatLabels(labels)), Group: group, Clear: item.Status == "resolved", Start: item.StartsAt, Unlisted: payload.TruncatedAlerts,
+			Title: cmp.Or(annotations["summary"], labels["alertname"]+" "+labels["instance"]), Labels: labels,
+			Text: joinParagraphs(cmp.Or(annotations["description"], annotations["message"]), annotations["runbook_url"], item.GeneratorURL, formatLabels(labels)),
+			Host: parseHost(cmp.Or(labels["host"], labels["hostname"], labels["instance"])), Meaning: Meaning{Severity: severityOf(labels["severity"])},
 		}
-		if !one.StartsAt.IsZero() {
-			s.Occurrence = one.StartsAt.UTC().Format(time.RFC3339Nano)
+		if !item.StartsAt.IsZero() {
+			s.Occurrence = item.StartsAt.UTC().Format(time.RFC3339Nano)
 		}
 		if s.Clear {
-			s.End = one.EndsAt
+			s.End = item.EndsAt
 		}
-		if name := labels["alertname"]; strings.HasPrefix(name, "Datasource") { // Grafana cannot see; that is no outage
+		// Grafana cannot reach its data source, which is not an outage
+		if name := labels["alertname"]; strings.HasPrefix(name, "Datasource") {
 			s.Title, s.Severity = name+" "+labels["rulename"], Warning
 		}
 		signals = append(signals, s)

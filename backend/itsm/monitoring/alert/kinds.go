@@ -1,4 +1,5 @@
-// Package alert defines what monitoring tools report, who may report it, and the rules that say what it is about.
+// Package alert defines alerts from monitoring tools, the sources that may send them and the rules that classify them. It also parses
+// the tools' webhook payloads.
 package alert
 
 import (
@@ -8,32 +9,32 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// The names of the kinds.
+// Record kinds.
 const (
 	Kind       = "alert"
 	KindSource = "alert_source"
 	KindRule   = "alert_rule"
 )
 
-// Fields of an alert; a rule has those that it sets.
+// Fields of an alert. A rule has those that it can set.
 const (
-	FieldOrigin     = "alert_origin" // a source, or a check
+	FieldOrigin     = "alert_origin" // the alert source or check that raised it
 	FieldSeverity   = "severity"
 	FieldHost       = "alert_host"
 	FieldAsset      = "alert_asset"
 	FieldService    = "service"
 	FieldCount      = "alert_count"
-	FieldUnlisted   = "alert_unlisted" // how many more of its group the tool left out
-	FieldSeries     = "alert_series"   // the same for each time that one thing goes wrong
-	FieldGroup      = "alert_group"    // the same for all that make one incident
+	FieldUnlisted   = "alert_unlisted" // how many more alerts of its group the tool omitted
+	FieldSeries     = "alert_series"   // equal for all occurrences of the same fault
+	FieldGroup      = "alert_group"    // equal for all alerts that belong to one incident
 	FieldHandling   = "handling"
 	FieldIncident   = "of_incident"
 	FieldSilencedBy = "silenced_by"
 )
 
-// Fields of a source, and of a rule.
+// Fields of a source and of a rule.
 const (
-	FieldToken      = "source_token" // its hash
+	FieldToken      = "source_token" // the hash of the token
 	FieldTokenUntil = "token_until"
 	FieldWhen       = "rule_when"
 )
@@ -44,11 +45,11 @@ const (
 	Cleared = "cleared"
 )
 
-// What the leader has made of an alert.
+// Values of FieldHandling: how far the leader has processed an alert.
 const (
 	Unseen   = "unseen"
 	Silenced = "silenced"
-	Reported = "reported" // its incident has not heard of its end yet
+	Reported = "reported" // its incident has not yet been told that it cleared
 	Settled  = "settled"
 )
 
@@ -60,7 +61,7 @@ const (
 	Info     = "info"
 )
 
-// Severities gives them all, the gravest first.
+// Severities returns all severities as field choices, most severe first.
 func Severities() []record.Choice {
 	return []record.Choice{
 		{Key: Critical, Label: "Critical", Hint: "an incident of the highest priority; its service counts as down"},
@@ -70,7 +71,7 @@ func Severities() []record.Choice {
 	}
 }
 
-// MeaningFields say how grave something is, what it is about and whose it is. Alerts, rules and checks have them.
+// ClassificationFields defines the severity, service, asset and team fields that alerts, rules and checks share.
 func MeaningFields() []record.Definition {
 	register := record.RuleRegister
 	return []record.Definition{
@@ -81,7 +82,7 @@ func MeaningFields() []record.Definition {
 	}
 }
 
-// Kinds gives the definitions of this area.
+// Kinds returns the record kinds of this package.
 func Kinds() []record.Kind {
 	register := record.RuleRegister
 	return []record.Kind{
@@ -110,7 +111,7 @@ func Kinds() []record.Kind {
 	}
 }
 
-// Lifecycles gives the states of an alert. People clear one whose tool never does.
+// Workflows returns the workflow of an alert. People clear an alert manually if its tool never does.
 func Lifecycles() []workflow.Definition {
 	return []workflow.Definition{{
 		Kind: Kind,
@@ -122,5 +123,5 @@ func Lifecycles() []workflow.Definition {
 	}}
 }
 
-// Fires reports whether an alert has not cleared.
+// IsFiring reports whether an alert has not cleared.
 func Fires(state *record.State) bool { return state.Shown(trait.FieldStatus).AsText() == Firing }

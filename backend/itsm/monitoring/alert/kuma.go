@@ -8,17 +8,17 @@ import (
 	"time"
 )
 
-// Uptime Kuma's states; it also has pending and maintenance, which are no news.
+// Uptime Kuma's heartbeat states. Its other states, pending and maintenance, are ignored.
 const (
 	kumaDown = 0
 	kumaUp   = 1
 )
 
-// kumaNotice is a message about a monitor's certificate: its name, its address, and the news.
-var kumaNotice = regexp.MustCompile(`^\[(.+?)\]\[(.*?)\] (.+)`)
+// kumaCertificateNotice matches a message about a certificate and captures the monitor's name, its address and the text.
+var kumaCertificateNotice = regexp.MustCompile(`^\[(.+?)\]\[(.*?)\] (.+)`)
 
-func readKuma(body []byte) ([]Signal, error) {
-	var call struct {
+func parseKuma(body []byte) ([]Signal, error) {
+	var payload struct {
 		Msg       string
 		Heartbeat *struct {
 			Status    int
@@ -29,21 +29,21 @@ func readKuma(body []byte) ([]Signal, error) {
 			Name, URL, Hostname string
 		}
 	}
-	if err := json.Unmarshal(body, &call); err != nil {
-		return nil, unreadable(err, "This is not as Uptime Kuma writes it. Choose its preset application/json.")
+	if err := json.Unmarshal(body, &payload); err != nil {
+		return nil, invalidPayload(err, "This is not as Uptime Kuma writes it. Choose its preset application/json.")
 	}
-	if call.Heartbeat == nil {
-		s := Signal{Series: call.Msg, Title: call.Msg, Meaning: Meaning{Severity: Info}} // its test
-		if found := kumaNotice.FindStringSubmatch(call.Msg); found != nil {
-			s.Title, s.Group, s.Host, s.Severity = found[1]+": "+found[3], "notice "+found[1], hostIn(found[2]), Warning
+	if payload.Heartbeat == nil {
+		s := Signal{Series: payload.Msg, Title: payload.Msg, Meaning: Meaning{Severity: Info}} // Kuma's test message
+		if found := kumaCertificateNotice.FindStringSubmatch(payload.Msg); found != nil {
+			s.Title, s.Group, s.Host, s.Severity = found[1]+": "+found[3], "notice "+found[1], parseHost(found[2]), Warning
 			s.Labels = map[string]string{"service": found[1]}
 		}
 		return []Signal{s}, nil
 	}
-	beat, monitor := call.Heartbeat, call.Monitor
-	at, _ := time.Parse(time.DateTime, beat.Time) // in UTC, which it does not say; any other is now
+	beat, monitor := payload.Heartbeat, payload.Monitor
+	at, _ := time.Parse(time.DateTime, beat.Time) // Kuma sends UTC without a zone; an unreadable time means now
 	s := Signal{
-		Series: strconv.Itoa(monitor.ID), Title: monitor.Name + ": " + beat.Msg, Text: call.Msg, Host: hostIn(cmp.Or(monitor.Hostname, monitor.URL)),
+		Series: strconv.Itoa(monitor.ID), Title: monitor.Name + ": " + beat.Msg, Text: payload.Msg, Host: parseHost(cmp.Or(monitor.Hostname, monitor.URL)),
 		Labels: map[string]string{"service": monitor.Name}, Meaning: Meaning{Severity: Critical},
 	}
 	switch beat.Status {

@@ -10,7 +10,7 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// Rule gives a meaning to the signals for which all its conditions hold. One without any holds for none.
+// Rule classifies the signals that meet all its conditions. A rule without conditions matches nothing.
 type Rule struct {
 	when []condition
 	Meaning
@@ -21,7 +21,8 @@ type condition struct {
 	pattern *regexp.Regexp
 }
 
-// RuleOf reads a rule. A condition is label=pattern, in which * is anything and case does not count; a word alone is looked for in the title.
+// RuleOf reads a rule record. A condition has the form label=pattern, where * is a wildcard and case is ignored. A bare word is
+// searched for in the title.
 func RuleOf(state *record.State) Rule {
 	rule := Rule{Meaning: MeaningOf(state)}
 	for _, element := range state.Fields[FieldWhen].Elements {
@@ -29,13 +30,13 @@ func RuleOf(state *record.State) Rule {
 		if !labelled {
 			label, pattern = "title", "*"+strings.TrimSpace(label)+"*"
 		}
-		literal := regexp.QuoteMeta(cut(strings.Trim(pattern, ` "`), textRunesMax))
+		literal := regexp.QuoteMeta(truncate(strings.Trim(pattern, ` "`), maxTextRunes))
 		rule.when = append(rule.when, condition{strings.TrimSpace(label), regexp.MustCompile("(?is)^" + strings.ReplaceAll(literal, `\*`, ".*") + "$")})
 	}
 	return rule
 }
 
-func (r *Rule) holds(s *Signal, source string) bool {
+func (r *Rule) matches(s *Signal, source string) bool {
 	own := map[string]string{"title": s.Title, "host": s.Host, "source": source}
 	return len(r.when) > 0 && !slices.ContainsFunc(r.when, func(c condition) bool {
 		lower := strings.ToLower(c.label)
@@ -43,10 +44,10 @@ func (r *Rule) holds(s *Signal, source string) bool {
 	})
 }
 
-// Names finds records by what they are called, in any case. A name that several have finds none.
+// NameIndex finds records by name, ignoring case. An ambiguous name maps to the zero id.
 type Names map[string]record.ID
 
-// Add makes a record known.
+// Add indexes a record under a name.
 func (n Names) Add(name string, id record.ID) {
 	name = strings.ToLower(name)
 	if _, taken := n[name]; taken {
@@ -55,21 +56,22 @@ func (n Names) Add(name string, id record.ID) {
 	n[name] = id
 }
 
-// Matcher tells what signals are about.
+// Matcher classifies signals.
 type Matcher struct {
-	Rules            []Rule // of several that say a thing, the first counts
+	Rules            []Rule // if several rules set the same attribute, the first wins
 	Assets, Services Names
 }
 
-// Meaning gives that of a signal from a source: by the rules, else by the names of its host and of its label service.
-func (m *Matcher) Meaning(s *Signal, source *record.State) (meaning Meaning) {
+// Classify returns the classification of a signal. Each attribute comes from the first of: the rules, the signal itself, a lookup of
+// its host and "service" label by name, and the source.
+func (m *Matcher) Meaning(s *Signal, source *record.State) (result Meaning) {
 	for i := range m.Rules {
-		if rule := &m.Rules[i]; rule.holds(s, source.Shown(trait.FieldTitle).AsText()) {
-			meaning = meaning.Or(rule.Meaning)
+		if rule := &m.Rules[i]; rule.matches(s, source.Shown(trait.FieldTitle).AsText()) {
+			result = result.Or(rule.Meaning)
 		}
 	}
 	host := strings.ToLower(s.Host)
 	short, _, _ := strings.Cut(host, ".")
 	byName := Meaning{Asset: cmp.Or(m.Assets[host], m.Assets[short]), Service: m.Services[strings.ToLower(s.Labels["service"])]}
-	return meaning.Or(s.Meaning).Or(byName).Or(MeaningOf(source))
+	return result.Or(s.Meaning).Or(byName).Or(MeaningOf(source))
 }

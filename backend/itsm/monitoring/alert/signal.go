@@ -12,13 +12,13 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// Signal is one message of a tool about one thing.
+// Signal is one message from a monitoring tool that raises or clears an alert.
 type Signal struct {
-	Series     string // what the tool knows the thing by
-	Occurrence string // which time that it went wrong; "": the tool does not tell them apart
-	Group      string // "": it stands alone
+	Series     string // the tool's identifier for the monitored condition
+	Occurrence string // identifies one occurrence of the fault; empty if the tool does not distinguish them
+	Group      string // empty if the signal is not part of a group
 	Clear      bool
-	Start, End time.Time // zero: the tool does not say
+	Start, End time.Time // zero if the tool does not provide them
 	Unlisted   int
 
 	Title, Text, Host string
@@ -26,13 +26,13 @@ type Signal struct {
 	Meaning
 }
 
-// Meaning is how grave a signal is, what it is about and whose it is.
+// Classification is a signal's severity, the affected service and asset, and the responsible team.
 type Meaning struct {
 	Severity             string
 	Service, Asset, Team record.ID
 }
 
-// MeaningOf reads a record that has some of MeaningFields.
+// ClassificationOf reads a record that has some of ClassificationFields.
 func MeaningOf(state *record.State) Meaning {
 	return Meaning{
 		Severity: state.Shown(FieldSeverity).AsText(), Service: state.Shown(FieldService).AsRef(),
@@ -40,36 +40,38 @@ func MeaningOf(state *record.State) Meaning {
 	}
 }
 
-// Or fills from another meaning what this one leaves open.
+// Or returns the classification with its empty attributes filled from other.
 func (m Meaning) Or(other Meaning) Meaning {
 	return Meaning{
 		Severity: cmp.Or(m.Severity, other.Severity), Service: cmp.Or(m.Service, other.Service), Asset: cmp.Or(m.Asset, other.Asset), Team: cmp.Or(m.Team, other.Team),
 	}
 }
 
-// SeriesAt gives the key of its series, which no other origin has.
+// SeriesID returns the id of the signal's series, unique to its origin.
 func (s *Signal) SeriesAt(origin record.ID) record.ID { return uuid.NewSHA1(origin, []byte(s.Series)) }
 
-// GroupAt gives that of its group.
+// GroupID returns the id of the signal's group, unique to its origin.
 func (s *Signal) GroupAt(origin record.ID) record.ID {
 	return uuid.NewSHA1(origin, []byte(cmp.Or(s.Group, s.Series)))
 }
 
-// RecordAt gives the id of the alert that it would begin. Two nodes that are told the same come to the same, as far as the tool gives a time.
+// AlertID returns the id of the alert that the signal would create. Two nodes that receive the same signal compute the same id,
+// provided that the tool sends an occurrence or a time.
 func (s *Signal) RecordAt(origin record.ID, now time.Time) record.ID {
 	return uuid.NewSHA1(s.SeriesAt(origin), []byte(cmp.Or(s.Occurrence, cmp.Or(s.Start, s.End, now).UTC().Format(time.RFC3339Nano))))
 }
 
-// Times gives when it began and, if it is a clear, when it ended. A tool's clock that is ahead, or was never set, is not believed.
+// Times returns when the fault began and, for a clearing signal, when it ended. Times in the future or before the year 2000 come from a
+// wrong clock and are replaced.
 func (s *Signal) Times(now time.Time) (start, end time.Time) {
-	believed := func(at, otherwise time.Time) time.Time {
+	plausible := func(at, otherwise time.Time) time.Time {
 		if at.After(otherwise) || at.Year() < 2000 {
 			return otherwise
 		}
 		return at
 	}
-	end = believed(s.End, now)
-	return believed(s.Start, end), end
+	end = plausible(s.End, now)
+	return plausible(s.Start, end), end
 }
 
 var severityWords = map[string]string{
@@ -82,8 +84,8 @@ func severityOf(word string) string {
 	return cmp.Or(severityWords[strings.ToLower(strings.TrimSpace(word))], Warning)
 }
 
-// hostIn gives the computer of "db1:9100" or of an address with a scheme.
-func hostIn(address string) string {
+// parseHost returns the host name of an address such as "db1:9100" or a URL.
+func parseHost(address string) string {
 	if !strings.Contains(address, "://") && strings.Count(address, ":") > 1 && !strings.HasPrefix(address, "[") {
 		return address // IPv6 without a port
 	}

@@ -9,16 +9,16 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// IntakePath begins the address to which a source posts; its id follows.
+// IntakePath is the URL path to which a source posts, followed by the source's id.
 const IntakePath = "/api/v1/intake/alerts/"
 
-// TokenValue gives what a source keeps of its token. A token is drawn by lot, so its hash tells nothing.
+// HashToken returns the stored form of a token. Tokens are random, so an unsalted hash reveals nothing.
 func TokenValue(token string) record.Value {
 	hash := sha256.Sum256([]byte(token))
 	return record.Named(map[string]record.Value{"sha256": record.Text(hex.EncodeToString(hash[:]))})
 }
 
-// Admits reports whether a record is of a kind, and a token is its own at an instant.
+// IsTokenValid reports whether source is an unarchived record of the given kind, and token is its unexpired token.
 func Admits(kind string, source *record.State, token string, now time.Time) bool {
 	if source == nil || source.Kind != kind || source.Archived {
 		return false

@@ -15,40 +15,41 @@ const (
 	FieldLooks = "looks"
 )
 
-// Outcomes of a look.
+// Outcomes of a probe.
 const (
 	Passed  = "passed"
 	Failed  = "failed"
-	Unknown = "unknown" // the node could not look, which says nothing of the target
+	Unknown = "unknown" // the node could not run the probe, so the target's state is unknown
 )
 
-// Result is what one look found.
+// Result is the result of one probe.
 type Result struct {
 	At          time.Time
 	Outcome     string
-	Why         string // it did not pass
+	Why         string // why the probe did not pass
 	Took        time.Duration
-	Certificate time.Time // when the target's runs out; zero: none was seen
+	Certificate time.Time // when the target's certificate expires; zero if none was seen
 }
 
-// FailedHour stands in a history for an hour in which a look failed.
+// FailedHour marks an hour of a history in which a probe failed.
 const FailedHour = -1
 
-// History is the last look, and the day before it.
+// History holds the latest result and an hourly summary of the 24 hours up to it.
 type History struct {
 	Last Result
-	// Hours end with that of the last look. Each has the milliseconds of its slowest look, FailedHour, or 0 where nobody looked.
+	// Hours ends with the hour of the latest result. Each holds the milliseconds of the slowest probe, FailedHour, or 0 if no probe
+	// ran.
 	Hours [24]int
 }
 
-// HoursUntil gives the hours that end with that of an instant.
+// HoursUntil returns Hours shifted so that they end with the hour of now.
 func (h *History) HoursUntil(now time.Time) (hours [24]int) {
 	passed := int(now.Truncate(time.Hour).Sub(h.Last.At.Truncate(time.Hour)) / time.Hour)
 	copy(hours[:], h.Hours[min(max(passed, 0), len(hours)):])
 	return hours
 }
 
-// Add takes a look in.
+// Add records a result.
 func (h *History) Add(r Result) {
 	h.Hours = h.HoursUntil(r.At)
 	h.Last = r
@@ -60,7 +61,7 @@ func (h *History) Add(r Result) {
 	}
 }
 
-// Value gives what its record keeps.
+// Value encodes the history for FieldResults.
 func (h *History) Value() record.Value {
 	hours := make([]string, len(h.Hours))
 	for i, hour := range h.Hours {
@@ -72,7 +73,7 @@ func (h *History) Value() record.Value {
 	})
 }
 
-// HistoryOf reads the record of a history; nil is an empty one.
+// HistoryOf reads a history record. A nil record yields an empty history.
 func HistoryOf(state *record.State) (h History) {
 	if state == nil {
 		return h
@@ -85,7 +86,7 @@ func HistoryOf(state *record.State) (h History) {
 	h.Last.Outcome, h.Last.Why, _ = strings.Cut(named[trait.ItemText].AsText(), " ")
 	hours := strings.Fields(named["hours"].AsText())
 	for i := range min(len(hours), len(h.Hours)) {
-		h.Hours[i], _ = strconv.Atoi(hours[i]) // anything else is no look
+		h.Hours[i], _ = strconv.Atoi(hours[i]) // an unreadable number counts as no probe
 	}
 	return h
 }

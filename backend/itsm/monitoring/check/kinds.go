@@ -1,4 +1,4 @@
-// Package check defines what nodes look at by themselves, and what they keep of it.
+// Package check defines the built-in HTTP, TCP, DNS and ping checks that nodes run, their history, and when their results raise alerts.
 package check
 
 import (
@@ -11,13 +11,13 @@ import (
 	"holdfast/backend/itsm/monitoring/alert"
 )
 
-// The names of the kinds. A history is written by one node only, so it never conflicts.
+// Record kinds. Only one node writes a given history, so it never conflicts.
 const (
 	Kind        = "check"
 	KindHistory = "check_history"
 )
 
-// Fields of a check, beside alert.MeaningFields.
+// Fields of a check, in addition to alert.ClassificationFields.
 const (
 	FieldMethod   = "check_method"
 	FieldTarget   = "check_target"
@@ -25,7 +25,7 @@ const (
 	FieldDays     = "certificate_days"
 	FieldSeconds  = "check_seconds"
 	FieldFailures = "check_failures"
-	FieldSite     = "check_site" // empty: each one
+	FieldSite     = "check_site" // empty means every site
 )
 
 // Methods.
@@ -36,7 +36,7 @@ const (
 	Ping = "ping"
 )
 
-// Kinds gives the definitions of this area.
+// Kinds returns the record kinds of this package.
 func Kinds() []record.Kind {
 	register := record.RuleRegister
 	with := func(methods ...string) []record.Condition {
@@ -62,22 +62,22 @@ func Kinds() []record.Kind {
 	}
 }
 
-// Check is what to look at, and how.
+// Check defines what to probe and how.
 type Check struct {
 	Title, Method, Target, Expected string
-	CertificateDays                 int // with fewer left, it warns
+	CertificateDays                 int // a certificate with fewer days left raises a warning
 	Interval                        time.Duration
-	Failures                        int // in a row, until it alerts
+	Failures                        int // the number of consecutive failures that raises an alert
 }
 
-// Of reads a check. What it leaves open is usual, and what is out of bounds is the nearest that is not.
+// FromRecord reads a check record. Empty settings get their defaults, and out-of-range ones are clamped.
 func Of(state *record.State) Check {
 	text := func(field string) string { return strings.TrimSpace(state.Shown(field).AsText()) }
-	number := func(field string, usual, least, most int64) int {
+	number := func(field string, fallback, low, high int64) int {
 		if len(state.Shown(field)) == 0 {
-			return int(usual)
+			return int(fallback)
 		}
-		return int(min(max(state.Shown(field).AsInteger(), least), most))
+		return int(min(max(state.Shown(field).AsInteger(), low), high))
 	}
 	return Check{
 		Title: text(trait.FieldTitle), Method: text(FieldMethod), Target: text(FieldTarget), Expected: text(FieldExpected),

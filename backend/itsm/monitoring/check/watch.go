@@ -7,10 +7,11 @@ import (
 	"holdfast/backend/itsm/monitoring/alert"
 )
 
-// TellEvery is how often a node tells of a check of which nothing is new. Every look would fill the log of every device.
+// ReportInterval is how often a node saves the result of a check that has not changed. Saving every result would fill the log on every
+// device.
 const TellEvery = time.Hour
 
-// Watch follows one check from one site.
+// Watch tracks the results of one check from one site.
 type Watch struct {
 	Check
 	History
@@ -18,16 +19,17 @@ type Watch struct {
 
 	failures     int
 	failingSince time.Time
-	told         Result
+	reported     Result
 }
 
-// Due reports whether it is time for the next look.
+// IsDue reports whether it is time for the next probe.
 func (w *Watch) Due(now time.Time) bool {
-	return w.told.At.IsZero() && w.failures == 0 || now.Sub(w.Last.At).Abs() >= w.Interval
+	return w.reported.At.IsZero() && w.failures == 0 || now.Sub(w.Last.At).Abs() >= w.Interval
 }
 
-// Take takes a look in. Where that is news, or the last is old, it gives what to signal and true; Told says that this is written down.
-func (w *Watch) Take(r Result) (signals []alert.Signal, tell bool) {
+// Observe records a result. If the outcome has changed or the last report is old, it returns true and the signals to raise. Call
+// MarkReported once they are saved.
+func (w *Watch) Take(r Result) (signals []alert.Signal, report bool) {
 	w.Add(r)
 	if r.Outcome != Failed {
 		w.failures = 0
@@ -35,33 +37,33 @@ func (w *Watch) Take(r Result) (signals []alert.Signal, tell bool) {
 		w.failingSince = r.At
 	}
 	if r.Outcome == Failed && w.failures < w.Failures {
-		return nil, w.told.At.IsZero() // whoever has just written the check wants to know
+		return nil, w.reported.At.IsZero() // report the very first result, which the check's author is waiting for
 	}
-	news := r.Outcome != w.told.Outcome || w.failures == w.Failures
-	if !news && r.At.Sub(w.told.At).Abs() < TellEvery {
+	changed := r.Outcome != w.reported.Outcome || w.failures == w.Failures
+	if !changed && r.At.Sub(w.reported.At).Abs() < TellEvery {
 		return nil, false
 	}
 	if r.Outcome == Unknown {
 		return nil, true
 	}
-	answer := alert.Signal{Series: w.Site, Clear: r.Outcome == Passed, Title: w.Title + ": " + r.Why, Text: w.Target}
-	if !answer.Clear {
-		answer.Start = w.failingSince
-		return []alert.Signal{answer}, true
+	signal := alert.Signal{Series: w.Site, Clear: r.Outcome == Passed, Title: w.Title + ": " + r.Why, Text: w.Target}
+	if !signal.Clear {
+		signal.Start = w.failingSince
+		return []alert.Signal{signal}, true
 	}
 	days := int(r.Certificate.Sub(r.At).Hours() / 24)
-	return []alert.Signal{answer, {
+	return []alert.Signal{signal, {
 		Series: w.certificateSeries(), Clear: r.Certificate.IsZero() || days >= w.CertificateDays, Text: w.Target, Meaning: alert.Meaning{Severity: alert.Warning},
 		Title: fmt.Sprintf("%s: the certificate runs out on %s", w.Title, r.Certificate.Format(time.DateOnly)),
 	}}, true
 }
 
-// Told notes that the last look is written down.
-func (w *Watch) Told() { w.told = w.Last }
+// MarkReported records that the latest result has been saved.
+func (w *Watch) Told() { w.reported = w.Last }
 
 func (w *Watch) certificateSeries() string { return w.Site + " certificate" }
 
-// Ended gives the signals that clear its alerts when nobody looks any more.
+// ClearSignals returns the signals that clear the check's alerts when it is no longer run.
 func (w *Watch) Ended() []alert.Signal {
 	return []alert.Signal{{Series: w.Site, Clear: true}, {Series: w.certificateSeries(), Clear: true}}
 }

@@ -14,12 +14,12 @@ import (
 )
 
 const (
-	bodyBytesMax = 1 << 20
-	redirectsMax = 10
+	maxBodyBytes = 1 << 20
+	maxRedirects = 10
 )
 
-// fetch follows redirects within the host that was named only: a target does not get to send the node elsewhere.
-func (p Prober) fetch(ctx context.Context, c check.Check) check.Result {
+// probeHTTP fetches the target. It follows redirects only within the named host, so that a target cannot send the node elsewhere.
+func (p Prober) probeHTTP(ctx context.Context, c check.Check) check.Result {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, c.Target, nil)
 	if err != nil || request.URL.Scheme != "http" && request.URL.Scheme != "https" || request.URL.Hostname() == "" {
 		return unknown("Write the whole address, with http:// or https:// in front.")
@@ -28,7 +28,7 @@ func (p Prober) fetch(ctx context.Context, c check.Check) check.Result {
 	client := &http.Client{
 		Transport: &http.Transport{DisableKeepAlives: true, TLSClientConfig: &tls.Config{RootCAs: p.Roots}},
 		CheckRedirect: func(next *http.Request, before []*http.Request) error {
-			if len(before) >= redirectsMax {
+			if len(before) >= maxRedirects {
 				return errors.New("redirects without an end")
 			}
 			if !strings.EqualFold(next.URL.Hostname(), request.URL.Hostname()) {
@@ -37,28 +37,29 @@ func (p Prober) fetch(ctx context.Context, c check.Check) check.Result {
 			return nil
 		},
 	}
-	answer, err := client.Do(request)
+	response, err := client.Do(request)
 	if err != nil {
 		return outcomeOf(err)
 	}
-	defer answer.Body.Close()
-	result := judge(answer, c.Expected)
-	if answer.TLS != nil {
-		result.Certificate = answer.TLS.PeerCertificates[0].NotAfter
+	defer response.Body.Close()
+	result := evaluateResponse(response, c.Expected)
+	if response.TLS != nil {
+		result.Certificate = response.TLS.PeerCertificates[0].NotAfter
 	}
 	return result
 }
 
-func judge(answer *http.Response, expected string) check.Result {
-	if answer.StatusCode >= http.StatusBadRequest {
-		return failed(fmt.Sprintf("It answers with status %d.", answer.StatusCode))
+// evaluateResponse fails on a status of 400 or above, or if the first maxBodyBytes of the body lack the expected text.
+func evaluateResponse(response *http.Response, expected string) check.Result {
+	if response.StatusCode >= http.StatusBadRequest {
+		return failed(fmt.Sprintf("It answers with status %d.", response.StatusCode))
 	}
 	if expected == "" {
 		return outcomeOf(nil)
 	}
-	body, err := io.ReadAll(io.LimitReader(answer.Body, bodyBytesMax))
+	body, err := io.ReadAll(io.LimitReader(response.Body, maxBodyBytes))
 	if err == nil && !bytes.Contains(body, []byte(expected)) {
-		return failed(lacking)
+		return failed(missingTextMessage)
 	}
 	return outcomeOf(err)
 }

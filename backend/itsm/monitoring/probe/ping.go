@@ -11,8 +11,8 @@ import (
 	"holdfast/backend/itsm/monitoring/check"
 )
 
-// ping tries the way that needs no privilege, which Windows lacks, and then the other.
-func ping(ctx context.Context, c check.Check) check.Result {
+// probePing tries an unprivileged ping first, which Windows does not offer, and then a raw socket.
+func probePing(ctx context.Context, c check.Check) check.Result {
 	if strings.ContainsAny(c.Target, ":/ ") && net.ParseIP(c.Target) == nil {
 		return unknown("Write the name alone, such as portal.example.org.")
 	}
@@ -32,7 +32,7 @@ func ping(ctx context.Context, c check.Check) check.Result {
 			return outcomeOf(nil)
 		}
 		if allowed {
-			return failed(silence)
+			return failed(timeoutMessage)
 		}
 	}
 	return unknown("This node is not allowed to ping. Check a port by TCP instead.")

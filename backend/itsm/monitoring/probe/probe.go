@@ -1,4 +1,4 @@
-// Package probe looks at the targets of checks over the network.
+// Package probe runs checks against their targets over the network.
 package probe
 
 import (
@@ -15,35 +15,35 @@ import (
 	"holdfast/backend/itsm/monitoring/check"
 )
 
-const patience = 10 * time.Second
+const probeTimeout = 10 * time.Second
 
-// Prober looks. Its zero value trusts the certificates that this computer trusts.
+// Prober runs checks. Its zero value trusts the system's root certificates.
 type Prober struct{ Roots *x509.CertPool }
 
-// Look looks once, for ten seconds at most. It leaves At to the caller.
+// Probe runs a check once, for at most ten seconds. The caller sets the result's At.
 func (p Prober) Look(ctx context.Context, c check.Check) check.Result {
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
-	look := map[string]func(context.Context, check.Check) check.Result{check.HTTP: p.fetch, check.TCP: connect, check.DNS: resolve, check.Ping: ping}[c.Method]
-	if look == nil {
+	run := map[string]func(context.Context, check.Check) check.Result{check.HTTP: p.probeHTTP, check.TCP: probeTCP, check.DNS: probeDNS, check.Ping: probePing}[c.Method]
+	if run == nil {
 		return unknown("This node does not know the method. Update it.")
 	}
 	began := time.Now()
-	result := look(ctx, c)
+	result := run(ctx, c)
 	result.Took = time.Since(began)
 	return result
 }
 
-func unknown(why string) check.Result { return check.Result{Outcome: check.Unknown, Why: why} }
+func unknown(reason string) check.Result { return check.Result{Outcome: check.Unknown, Why: reason} }
 
-func failed(why string) check.Result { return check.Result{Outcome: check.Failed, Why: why} }
+func failed(reason string) check.Result { return check.Result{Outcome: check.Failed, Why: reason} }
 
 const (
-	silence = "Nothing answers in time."
-	lacking = "The answer lacks what it has to contain."
+	timeoutMessage     = "Nothing answers in time."
+	missingTextMessage = "The answer lacks what it has to contain."
 )
 
-// outcomeOf says an error in words of its own: those of the network differ from look to look and from system to system.
+// outcomeOf maps an error to a result with a fixed message, because network error texts vary between attempts and operating systems.
 func outcomeOf(err error) check.Result {
 	name, unresolved := errors.AsType[*net.DNSError](err)
 	_, distrusted := errors.AsType[*tls.CertificateVerificationError](err)
@@ -59,15 +59,15 @@ func outcomeOf(err error) check.Result {
 	case distrusted:
 		return failed("The certificate has run out, is for another name, or is not trusted by the node.")
 	case ofNetwork && network.Timeout():
-		return failed(silence)
+		return failed(timeoutMessage)
 	case ofOperation && operation.Op == "dial":
 		return failed("The connection is refused, or nothing leads there.")
 	}
 	return failed("The answer breaks off, or cannot be understood.")
 }
 
-func connect(ctx context.Context, c check.Check) check.Result {
-	host, port, _ := net.SplitHostPort(c.Target) // neither is there otherwise
+func probeTCP(ctx context.Context, c check.Check) check.Result {
+	host, port, _ := net.SplitHostPort(c.Target) // both are empty on error
 	if _, err := strconv.ParseUint(port, 10, 16); err != nil || host == "" {
 		return unknown("Write the address as host and port, such as db1:5432.")
 	}
@@ -78,8 +78,8 @@ func connect(ctx context.Context, c check.Check) check.Result {
 	return outcomeOf(err)
 }
 
-// resolve takes a name, and behind an @ the server to ask.
-func resolve(ctx context.Context, c check.Check) check.Result {
+// probeDNS resolves a target of the form "name" or "name @server".
+func probeDNS(ctx context.Context, c check.Check) check.Result {
 	name, server, chosen := strings.Cut(strings.ReplaceAll(c.Target, " ", ""), "@")
 	if name == "" || strings.ContainsAny(name, ":/") || net.ParseIP(name) != nil {
 		return unknown("Write the name alone, such as portal.example.org.")
@@ -95,7 +95,7 @@ func resolve(ctx context.Context, c check.Check) check.Result {
 	}
 	addresses, err := resolver.LookupHost(ctx, name)
 	if err == nil && c.Expected != "" && !slices.Contains(addresses, c.Expected) {
-		return failed(lacking)
+		return failed(missingTextMessage)
 	}
 	return outcomeOf(err)
 }

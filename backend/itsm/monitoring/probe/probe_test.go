@@ -13,7 +13,7 @@ import (
 	"holdfast/backend/itsm/monitoring/check"
 )
 
-// nameServer answers on loopback that every name is 192.0.2.7.
+// nameServer starts a DNS server on loopback that resolves every name to 192.0.2.7.
 func nameServer(t *testing.T) string {
 	t.Helper()
 	socket, err := net.ListenPacket("udp", "127.0.0.1:0")
@@ -46,7 +46,7 @@ func TestWhatALookFinds(t *testing.T) {
 	name := "portal.example.org. @" + nameServer(t)
 	for _, c := range []struct{ method, target, expected, want string }{
 		{check.HTTP, plain.URL + "/moved", "is well", "passed"},
-		{check.HTTP, plain.URL + "/elsewhere", "is well", "failed " + lacking},
+		{check.HTTP, plain.URL + "/elsewhere", "is well", "failed " + missingTextMessage},
 		{check.HTTP, plain.URL + "/nothing", "", "failed It answers with status 404."},
 		{check.HTTP, secure.URL, "", "failed The certificate"},
 		{check.HTTP, "portal", "", "unknown"},
@@ -54,7 +54,7 @@ func TestWhatALookFinds(t *testing.T) {
 		{check.TCP, gone.Listener.Addr().String(), "", "failed The connection is refused"},
 		{check.TCP, plain.URL, "", "unknown"},
 		{check.DNS, name, "192.0.2.7", "passed"},
-		{check.DNS, name, "192.0.2.8", "failed " + lacking},
+		{check.DNS, name, "192.0.2.8", "failed " + missingTextMessage},
 	} {
 		if got := (Prober{}).Look(t.Context(), check.Check{Method: c.method, Target: c.target, Expected: c.expected}); !strings.HasPrefix(got.Outcome+" "+got.Why, c.want) {
 			t.Errorf("%+v: %+v", c, got)
@@ -67,7 +67,7 @@ func TestWhatALookFinds(t *testing.T) {
 	}
 }
 
-// Without the privilege a node may have to say that it cannot tell, and never says that the target is down.
+// A node that may not ping reports an unknown outcome, never a failure.
 func TestThisComputerAnswersAPing(t *testing.T) {
 	got := Prober{}.Look(t.Context(), check.Check{Method: check.Ping, Target: "127.0.0.1"})
 	raw, forbidden := net.ListenPacket("ip4:icmp", "127.0.0.1")

@@ -9,36 +9,36 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// Through returns the notices that the requester and the watchers of a merged ticket get from a ticket that it was merged into: the
-// agents' replies since the merge, and for the requester the outcome. What other requesters write is never passed on.
+// FromMergeTarget returns the notices that the requester and the watchers of a merged ticket get from the ticket that it was merged
+// into: the agents' replies since the merge, and for the requester the outcome. What other requesters write is never passed on.
 func Through(merged, target *record.State, targetPhase string, since clock.Stamp) []Notice {
 	if merged.Archived || target.Archived {
 		return nil
 	}
 	var all notices
-	caller := merged.Ref(trait.FieldCaller)
-	watchers := slices.DeleteFunc(merged.Refs(trait.FieldWatchers), func(id record.ID) bool { return id == caller })
+	requester := merged.Ref(trait.FieldCaller)
+	watchers := slices.DeleteFunc(merged.Refs(trait.FieldWatchers), func(id record.ID) bool { return id == requester })
 	for _, item := range SharedReplies(target, since) {
 		if ticket.Admits(ticket.AudienceOf(target.ID, item), merged.ID) {
-			all.tell(ofEntry(target, item, Answer), caller)
-			all.tell(ofEntry(target, item, Reply), watchers...)
+			all.add(noticeForEntry(target, item, Answer), requester)
+			all.add(noticeForEntry(target, item, Reply), watchers...)
 		}
 	}
-	all.ofOutcome(target, targetPhase, caller)
-	return all.from(target)
+	all.addOutcome(target, targetPhase, requester)
+	return all.withSource(target)
 }
 
 // SharedReplies returns the replies on a ticket that also address the requesters of a ticket merged into it at the given time.
 func SharedReplies(target *record.State, since clock.Stamp) []record.Item {
 	replies := target.Fields[trait.FieldReplies].Items
-	takenBack := trait.TakenBack(replies)
+	retracted := trait.TakenBack(replies)
 	return slices.DeleteFunc(slices.Clone(replies), func(item record.Item) bool {
-		_, void := takenBack[item.ID]
+		_, void := retracted[item.ID]
 		return void || item.When() < since || item.Value.AsNamed()[trait.ItemOutside].AsFlag()
 	})
 }
 
-// Topic is the same for all notices that tell one person the same thing, in whichever role and through whichever ticket.
+// DedupKey is equal for all notices that tell one person the same thing, in whichever role and through whichever ticket.
 func (n *Notice) Topic() string {
 	same := *n
 	if same.Occasion == Reply {

@@ -1,4 +1,5 @@
-// Package notification says whom a record has something to tell, and how they want to hear it. Mail and window go by the same notices.
+// Package notification derives from a record who has to be notified of what, and holds people's notification preferences and the mail
+// templates. Mail and in-app notifications use the same notices.
 package notification
 
 import (
@@ -15,18 +16,18 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// Occasions of those who work on a record.
+// Occasions for notifying the people who work on a record.
 const (
 	Assigned = "assigned"
 	Reply    = "reply"
 	Mention  = "mention"
 	Approval = "approval"
 	Clock    = "clock"
-	Shifts   = "shifts"   // of a rota have changed
-	CallOut  = "call_out" // nobody can switch it off, and it knows no quiet hours
+	Shifts   = "shifts"   // the person's on-call shifts have changed
+	CallOut  = "call_out" // cannot be switched off and ignores quiet hours
 )
 
-// Occasions of a ticket's caller.
+// Occasions for notifying a ticket's requester.
 const (
 	Receipt  = "receipt"
 	Answer   = "answer"
@@ -35,29 +36,29 @@ const (
 	Rejected = "rejected"
 )
 
-// Notice is one thing that one person is to hear of.
+// Notice is one notification for one person.
 type Notice struct {
 	record.Origin
 	Person   record.ID
 	Occasion string
 	Text     string      // Markdown
-	Mailed   bool        // it came by mail, so those outside have it
+	Mailed   bool        // it arrived by mail, so the external participants already have it
 	Outside  bool        // its author is not an agent
-	Audience []record.ID // of a reply on a merge target: the tickets whose people may read it; none: all
+	Audience []record.ID // for a reply on a merge target, the tickets whose people may read it; empty means all
 	// Source is the record on which it happened, and Item the reply, note or reminder there.
 	Source, Item record.ID
 }
 
-// Key tells a notice from the others of its record and person.
+// Key identifies a notice among those of its record and person.
 func (n *Notice) Key() string { return n.Occasion + " " + n.Edit.String() + " " + n.Item.String() }
 
-// answersInNote reports whether somebody who is not an agent answered in an internal thread. The occasion is a mention, so that an
+// isExternalAnswerInNote reports whether somebody who is not an agent answered in an internal thread. The occasion is a mention, so that an
 // answer to the notification stays internal too.
-func (n *Notice) answersInNote() bool { return n.Occasion == Mention && n.Outside }
+func (n *Notice) isExternalAnswerInNote() bool { return n.Occasion == Mention && n.Outside }
 
 // Category returns the occasion under which a person sees the notice and can switch it off.
 func (n *Notice) Category() string {
-	if n.answersInNote() {
+	if n.isExternalAnswerInNote() {
 		return Reply
 	}
 	return n.Occasion
@@ -65,27 +66,27 @@ func (n *Notice) Category() string {
 
 // Template returns the name of the text for the notice's mail.
 func (n *Notice) Template() string {
-	if n.answersInNote() {
+	if n.isExternalAnswerInNote() {
 		return answerInNote
 	}
 	return n.Occasion
 }
 
-// OccasionIn gives the occasion of a key.
+// OccasionOfKey returns the occasion in a notice's Key.
 func OccasionIn(key string) string {
 	occasion, _, _ := strings.Cut(key, " ")
 	return occasion
 }
 
-// ForCaller reports whether an occasion is part of the conversation with a caller, which is never held back or summed up.
+// IsForRequester reports whether an occasion is part of the conversation with a requester, which is never delayed or put in a digest.
 func ForCaller(occasion string) bool {
 	return slices.Contains([]string{Receipt, Answer, Resolved, Rejected, Survey}, occasion)
 }
 
 type notices []Notice
 
-// tell leaves out whoever did it, and names nobody twice.
-func (all *notices) tell(n Notice, people ...record.ID) {
+// add appends a copy of the notice for each distinct person. The author is skipped, except for a receipt.
+func (all *notices) add(n Notice, people ...record.ID) {
 	for i, person := range people {
 		if n.Person = person; person != (record.ID{}) && (person != n.Author || n.Occasion == Receipt) && !slices.Contains(people[:i], person) {
 			*all = append(*all, n)
@@ -93,63 +94,64 @@ func (all *notices) tell(n Notice, people ...record.ID) {
 	}
 }
 
-// On gives the notices that hold for a record as it is, oldest first. What was taken back, removed, answered or handed on has none any more.
+// ForRecord returns the notices for the current state of a record, oldest first. Anything that was retracted, erased, answered or
+// reassigned no longer produces one.
 func On(state *record.State, phase string) []Notice {
 	if state == nil || state.Archived {
 		return nil
 	}
 	var all notices
 	if ticket.Is(state.Kind) {
-		all.ofCaller(state, phase)
+		all.addRequesterNotices(state, phase)
 	}
-	all.ofConversation(state)
-	all.ofSchedule(state)
+	all.addConversation(state)
+	all.addShiftUpdates(state)
 	assignee := state.Ref(trait.FieldAssignee)
 	if phase == string(workflow.Open) {
-		all.tell(Notice{Origin: state.Origin(trait.FieldAssignee), Occasion: Assigned}, assignee)
+		all.add(Notice{Origin: state.Origin(trait.FieldAssignee), Occasion: Assigned}, assignee)
 		warned := map[string]bool{}
 		for _, step := range state.Fields[ticket.FieldReminders].Items {
-			if reminder, _ := ticket.ReminderIn(step.Value); !warned[reminder.Metric] { // once for each clock
+			if reminder, _ := ticket.ReminderIn(step.Value); !warned[reminder.Metric] { // once per SLA timer
 				warned[reminder.Metric] = true
-				all.tell(Notice{Origin: step.Origin, Occasion: Clock, Item: step.ID}, assignee)
+				all.add(Notice{Origin: step.Origin, Occasion: Clock, Item: step.ID}, assignee)
 			}
 		}
 	}
 	if rounds := state.Fields[trait.FieldApprovals].Items; len(rounds) > 0 {
-		all.tell(Notice{Origin: rounds[len(rounds)-1].Origin, Occasion: Approval, Text: state.Text(trait.FieldDescription)}, state.Refs(trait.FieldDeciders)...)
+		all.add(Notice{Origin: rounds[len(rounds)-1].Origin, Occasion: Approval, Text: state.Text(trait.FieldDescription)}, state.Refs(trait.FieldDeciders)...)
 	}
 	slices.SortStableFunc(all, func(a, b Notice) int { return cmp.Compare(a.At, b.At) })
-	return all.from(state)
+	return all.withSource(state)
 }
 
-func (all notices) from(source *record.State) []Notice {
+func (all notices) withSource(source *record.State) []Notice {
 	for i := range all {
 		all[i].Source = source.ID
 	}
 	return all
 }
 
-func (all *notices) ofCaller(state *record.State, phase string) {
-	caller := state.Ref(trait.FieldCaller)
+func (all *notices) addRequesterNotices(state *record.State, phase string) {
+	requester := state.Ref(trait.FieldCaller)
 	if state.Created.Author != (record.ID{}) {
-		all.tell(Notice{Origin: state.Created, Occasion: Receipt}, caller)
+		all.add(Notice{Origin: state.Created, Occasion: Receipt}, requester)
 	}
-	all.ofOutcome(state, phase, caller)
+	all.addOutcome(state, phase, requester)
 	if phase == string(workflow.Closed) && state.Text(trait.FieldResolutionText) != "" && len(state.Fields[ticket.FieldRatings].Items) == 0 {
-		all.tell(Notice{Origin: state.Origin(trait.FieldStatus), Occasion: Survey}, caller)
+		all.add(Notice{Origin: state.Origin(trait.FieldStatus), Occasion: Survey}, requester)
 	}
 }
 
-func (all *notices) ofOutcome(state *record.State, phase string, caller record.ID) {
+func (all *notices) addOutcome(state *record.State, phase string, requester record.ID) {
 	if text := state.Text(trait.FieldResolutionText); text != "" && (phase == string(workflow.Resolved) || phase == string(workflow.Closed)) {
-		all.tell(Notice{Origin: state.Origin(trait.FieldResolvedAt), Occasion: Resolved, Text: text}, caller)
+		all.add(Notice{Origin: state.Origin(trait.FieldResolvedAt), Occasion: Resolved, Text: text}, requester)
 	}
 	if why := state.Text(trait.FieldRejectReason); why != "" {
-		all.tell(Notice{Origin: state.Origin(trait.FieldStatus), Occasion: Rejected, Text: markdown.Escape(why)}, caller)
+		all.add(Notice{Origin: state.Origin(trait.FieldStatus), Occasion: Rejected, Text: markdown.Escape(why)}, requester)
 	}
 }
 
-func ofEntry(state *record.State, item record.Item, occasion string) Notice {
+func noticeForEntry(state *record.State, item record.Item, occasion string) Notice {
 	text, _ := trait.Said(item.Value)
 	named := item.Value.AsNamed()
 	return Notice{
@@ -158,47 +160,48 @@ func ofEntry(state *record.State, item record.Item, occasion string) Notice {
 	}
 }
 
-// ofSchedule tells those whose on-call shifts an edit has changed, as of the instant at which it was recorded.
-func (all *notices) ofSchedule(state *record.State) {
+// addShiftUpdates notifies the people whose on-call shifts an edit has altered, as of the time at which it was recorded.
+func (all *notices) addShiftUpdates(state *record.State) {
 	for _, version := range rota.Versions(state) {
 		zone := version.First.Location()
 		n := Notice{Origin: version.Item.Origin, Occasion: Shifts, Item: version.Item.ID}
 		n.At, n.Text = clock.At(version.Made), version.From.In(zone).Format("2006-01-02 15:04")+" ("+zone.String()+")"
-		all.tell(n, version.Affected...)
+		all.add(n, version.Affected...)
 	}
 }
 
-func (all *notices) ofConversation(state *record.State) {
-	caller := state.Ref(trait.FieldCaller)
+// addConversation adds the notices for replies, mentions in notes, and pages while the record is unassigned.
+func (all *notices) addConversation(state *record.State) {
+	requester := state.Ref(trait.FieldCaller)
 	for _, field := range []string{trait.FieldReplies, trait.FieldNotes} {
 		items := state.Fields[field].Items
-		unsaid := trait.TakenBack(items)
+		retracted := trait.TakenBack(items)
 		for _, item := range items {
-			if _, doesNotCount := unsaid[item.ID]; doesNotCount {
+			if _, doesNotCount := retracted[item.ID]; doesNotCount {
 				continue
 			}
-			switch called := item.Value.AsNamed()[trait.ItemCalled].AsRef(); {
-			case called != (record.ID{}):
+			switch paged := item.Value.AsNamed()[trait.ItemCalled].AsRef(); {
+			case paged != (record.ID{}):
 				if state.Ref(trait.FieldAssignee) == (record.ID{}) {
-					call := ofEntry(state, item, CallOut)
-					call.Text = "P" + state.Text(trait.FieldPriority) + " · " + cmp.Or(state.Text(trait.FieldDescription), state.Text(trait.FieldTitle))
-					all.tell(call, called)
+					page := noticeForEntry(state, item, CallOut)
+					page.Text = "P" + state.Text(trait.FieldPriority) + " · " + cmp.Or(state.Text(trait.FieldDescription), state.Text(trait.FieldTitle))
+					all.add(page, paged)
 				}
 			case field == trait.FieldNotes:
-				all.tell(ofEntry(state, item, Mention), mentionedBy(state, item.Edit)...)
+				all.add(noticeForEntry(state, item, Mention), mentionedBy(state, item.Edit)...)
 			default:
 				others := slices.Concat(state.Refs(trait.FieldWatchers), mentionedBy(state, item.Edit), []record.ID{state.Ref(trait.FieldAssignee)})
-				all.tell(ofEntry(state, item, Answer), caller)
-				all.tell(ofEntry(state, item, Reply), slices.DeleteFunc(others, func(id record.ID) bool { return id == caller })...)
+				all.add(noticeForEntry(state, item, Answer), requester)
+				all.add(noticeForEntry(state, item, Reply), slices.DeleteFunc(others, func(id record.ID) bool { return id == requester })...)
 			}
 		}
 	}
 }
 
 func mentionedBy(state *record.State, edit record.EditID) (people []record.ID) {
-	for _, one := range state.Fields[trait.FieldMentioned].Elements {
-		if slices.Contains(one.Adds, edit) {
-			people = append(people, one.Value.AsRef())
+	for _, element := range state.Fields[trait.FieldMentioned].Elements {
+		if slices.Contains(element.Adds, edit) {
+			people = append(people, element.Value.AsRef())
 		}
 	}
 	return people

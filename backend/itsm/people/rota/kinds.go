@@ -1,4 +1,4 @@
-// Package rota says who is on call, and who is called next when they do not answer.
+// Package rota computes who is on call, and who is paged next if they do not respond.
 package rota
 
 import (
@@ -7,39 +7,39 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// The names of the kinds.
+// Record kinds.
 const (
 	Kind      = "rota"
-	KindCover = "rota_cover" // somebody takes over for a time
+	KindCover = "rota_cover" // a temporary override by another person
 )
 
-// Their fields.
+// Field names.
 const (
-	FieldFirst    = "first_hand_over"
-	FieldDays     = "turn_days"
-	FieldHours    = "daily_hours"   // on the wall, from the time of the hand-over; empty: all 24
-	FieldPriority = "call_priority" // empty: the highest only
-	FieldMinutes  = "escalate_minutes"
-	FieldFallback = "called_last"
-	FieldOrder    = "member_order"
-	FieldSchedule = "shift_schedule" // the versions of the rotation, which the leader records
-	FieldRota     = "of_rota"
+	FieldFirstHandover     = "first_hand_over"
+	FieldDays              = "turn_days"
+	FieldHours             = "daily_hours"   // wall-clock hours from the handover time; empty means 24
+	FieldPriority          = "call_priority" // the lowest priority that pages; empty means only the highest
+	FieldEscalationMinutes = "escalate_minutes"
+	FieldFallback          = "called_last"
+	FieldOrder             = "member_order"
+	FieldSchedule          = "shift_schedule" // the versions of the rotation, which the leader records
+	FieldRota              = "of_rota"
 )
 
-// Kinds gives the definitions of this area.
+// Kinds returns the record kinds of this package.
 func Kinds() []record.Kind {
 	return []record.Kind{
 		trait.Compose(record.Kind{Name: Kind, Label: "Rota", Shared: true, Title: trait.FieldTitle, Like: "ticket", Curated: true, Fields: []record.Definition{
 			{Name: identity.FieldMembers, Label: "Members", Rule: record.RuleSet, Type: record.TypeRef, Target: identity.Person},
 			{Name: FieldOrder, Label: "Rotation order", Rule: record.RuleRegister, Type: record.TypeEntry},
 			{Name: FieldSchedule, Label: "Shift schedule", Rule: record.RuleList, Type: record.TypeEntry},
-			{Name: FieldFirst, Label: "First hand-over", Rule: record.RuleRegister, Type: record.TypeInstant, Required: true},
+			{Name: FieldFirstHandover, Label: "First hand-over", Rule: record.RuleRegister, Type: record.TypeInstant, Required: true},
 			{Name: FieldDays, Label: "Days of a turn", Rule: record.RuleRegister, Type: record.TypeInteger},
 			{Name: FieldHours, Label: "Hours each day", Rule: record.RuleRegister, Type: record.TypeInteger},
 			{Name: identity.FieldZone, Label: "Time zone", Rule: record.RuleRegister, Type: record.TypeText, Required: true},
 			{Name: trait.FieldTeam, Label: "Team", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Team},
 			{Name: FieldPriority, Label: "Calls down to priority", Rule: record.RuleRegister, Type: record.TypeInteger},
-			{Name: FieldMinutes, Label: "Minutes until the next is called", Rule: record.RuleRegister, Type: record.TypeInteger},
+			{Name: FieldEscalationMinutes, Label: "Minutes until the next is called", Rule: record.RuleRegister, Type: record.TypeInteger},
 			{Name: FieldFallback, Label: "Called last", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Person},
 		}}, trait.Titled),
 		{Name: KindCover, Label: "Cover", Shared: true, Title: trait.FieldTitle, Like: "ticket", Curated: true, Fields: []record.Definition{

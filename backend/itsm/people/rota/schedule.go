@@ -8,12 +8,12 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// Settings are what people edit of a rotation.
+// Settings are the editable parameters of a rotation.
 type Settings struct {
-	Members []record.ID // the active ones, in their order
-	First   time.Time   // in the rota's zone
-	Days    int         // of a turn, 1 or more
-	Hours   int         // of each day, 1 to 24
+	Members []record.ID // the active members in rotation order
+	First   time.Time   // the first handover, in the rota's time zone
+	Days    int         // the length of a turn, at least 1
+	Hours   int         // on-call hours per day, 1 to 24
 }
 
 func (s *Settings) sameStart(other *Settings) bool {
@@ -24,22 +24,22 @@ func (s *Settings) equal(other *Settings) bool {
 	return slices.Equal(s.Members, other.Members) && s.sameStart(other) && s.Days == other.Days && s.Hours == other.Hours
 }
 
-// at gives an hour after the hand-over time of a day, which is counted from that of First. It goes by the clock on the wall.
-func (s *Settings) at(day, hours int) time.Time {
+// wallTime returns the time that is the given wall-clock hours after the handover time of a day. Days are counted from First.
+func (s *Settings) wallTime(day, hours int) time.Time {
 	hours += s.First.Hour()
 	return sla.Always(s.First.Location()).At(sla.DateOf(s.First).Add(day+hours/24), hours%24*3600+s.First.Minute()*60)
 }
 
-// dayOf gives the last day whose hand-over time is not after an instant.
+// dayOf returns the last day whose handover time is not after instant.
 func (s *Settings) dayOf(instant time.Time) int {
 	day := sla.DateOf(s.First).DaysUntil(sla.DateOf(instant.In(s.First.Location())))
-	if s.at(day, 0).After(instant) {
+	if s.wallTime(day, 0).After(instant) {
 		day--
 	}
 	return day
 }
 
-// Version is the rotation as it applies from an instant. Versions are never edited, so past shifts never change.
+// Version is the rotation that applies from a point in time. Versions are never edited, so past shifts never change.
 type Version struct {
 	Settings
 	From time.Time // zero for the first version
@@ -49,13 +49,13 @@ type Version struct {
 	Continues  bool
 	Absent     []record.ID // deactivated members, for whom the next member stands in
 	Made       time.Time
-	Affected   []record.ID // whose coming shifts it changed
+	Affected   []record.ID // the members whose upcoming shifts this version altered
 }
 
-// turnOn counts the turns from Day.
+// turnOn returns the index of the turn that contains day, counted from Day.
 func (v *Version) turnOn(day int) int { return max(day-v.Day, 0) / v.Days }
 
-// scheduled gives the members in the order in which they follow each other from a turn.
+// scheduled returns the members in rotation order, starting with the one who has the given turn.
 func (v *Version) scheduled(turn int) []record.ID {
 	if len(v.Members) == 0 {
 		return nil
@@ -64,12 +64,12 @@ func (v *Version) scheduled(turn int) []record.ID {
 	return slices.Concat(v.Members[at:], v.Members[:at])
 }
 
-// available is scheduled without those who are absent.
+// available is like scheduled but omits absent members.
 func (v *Version) available(turn int) []record.ID {
 	return slices.DeleteFunc(v.scheduled(turn), func(id record.ID) bool { return slices.Contains(v.Absent, id) })
 }
 
-// shifts gives the whole shifts around a period, in order; some may lie outside it.
+// shifts returns the unclipped shifts around a period, in order. Some may lie outside it.
 func (v *Version) shifts(from, to time.Time) (shifts []Shift) {
 	if len(v.available(0)) == 0 {
 		return nil
@@ -77,9 +77,9 @@ func (v *Version) shifts(from, to time.Time) (shifts []Shift) {
 	if v.Hours == 24 {
 		for turn := v.turnOn(v.dayOf(from)); ; turn++ {
 			day := v.Day + turn*v.Days
-			shift := Shift{v.available(turn)[0], v.at(day, 0), v.at(day+v.Days, 0)}
+			shift := Shift{v.available(turn)[0], v.wallTime(day, 0), v.wallTime(day+v.Days, 0)}
 			if turn == 0 && v.Continues {
-				shift.From = earlier(shift.From, v.From)
+				shift.From = minTime(shift.From, v.From)
 			}
 			if !shift.From.Before(to) {
 				return shifts
@@ -91,17 +91,17 @@ func (v *Version) shifts(from, to time.Time) (shifts []Shift) {
 	if !v.Continues {
 		day = max(day, v.Day)
 	}
-	for ; v.at(day, 0).Before(to); day++ {
-		shifts = append(shifts, Shift{v.available(v.turnOn(day))[0], v.at(day, 0), v.at(day, v.Hours)})
+	for ; v.wallTime(day, 0).Before(to); day++ {
+		shifts = append(shifts, Shift{v.available(v.turnOn(day))[0], v.wallTime(day, 0), v.wallTime(day, v.Hours)})
 	}
 	return shifts
 }
 
-// Schedule is a rota's versions in the order in which they were made. From its From on, each replaces all earlier ones.
+// Schedule is a rota's versions in order of creation. Each replaces all earlier ones from its From time.
 type Schedule []Version
 
-// at gives the version in force at an instant. A schedule is never empty.
-func (s Schedule) at(instant time.Time) *Version {
+// versionAt returns the version in force at instant. A schedule is never empty.
+func (s Schedule) versionAt(instant time.Time) *Version {
 	for i := len(s) - 1; i > 0; i-- {
 		if !s[i].From.After(instant) {
 			return &s[i]
@@ -110,22 +110,22 @@ func (s Schedule) at(instant time.Time) *Version {
 	return &s[0]
 }
 
-// Shifts gives the shifts that touch a period, whole and in order.
+// Shifts returns the unclipped shifts that overlap a period, in order.
 func (s Schedule) Shifts(from, to time.Time) (shifts []Shift) {
 	longest := slices.MaxFunc(s, func(a, b Version) int { return a.Days - b.Days }).Days
 	// A shift that touches the period may have been cut in two by a version outside it.
 	start, end := from.AddDate(0, 0, -2*longest-1), to.AddDate(0, 0, 2*longest+1)
 	for i := range s {
-		since, until := later(start, s[i].From), end
+		since, until := maxTime(start, s[i].From), end
 		for j := i + 1; j < len(s); j++ {
-			until = earlier(until, s[j].From)
+			until = minTime(until, s[j].From)
 		}
 		if !since.Before(until) {
 			continue
 		}
 		for _, shift := range s[i].shifts(since, until) {
 			cut := shift.From.Before(since) && len(s[i].Absent) > 0
-			shift.From, shift.To = later(shift.From, since), earlier(shift.To, until)
+			shift.From, shift.To = maxTime(shift.From, since), minTime(shift.To, until)
 			switch last := len(shifts) - 1; {
 			case !shift.From.Before(shift.To):
 			case cut && last >= 0 && shifts[last].Person == shift.Person && shifts[last].To.Equal(shift.From):
@@ -135,14 +135,14 @@ func (s Schedule) Shifts(from, to time.Time) (shifts []Shift) {
 			}
 		}
 	}
-	return touching(shifts, from, to)
+	return overlapping(shifts, from, to)
 }
 
-// Updated adds the versions that bring a schedule to the wanted settings. They apply from the next hand-over, or at once where nobody is
-// taking turns. The rest of a deactivated member's turn goes to the next member at once.
+// Updated returns the schedule with the versions that lead to the wanted settings. They apply from the next handover, or immediately if
+// the rotation is not running. The rest of a deactivated member's turn passes to the next member immediately.
 func (s Schedule) Updated(wanted Settings, active func(record.ID) bool, now time.Time) Schedule {
-	now = later(now, s[len(s)-1].Made)
-	current := *s.at(now)
+	now = maxTime(now, s[len(s)-1].Made)
+	current := *s.versionAt(now)
 	absent := slices.DeleteFunc(slices.Clone(current.Members), func(id record.ID) bool {
 		return active(id) && !slices.Contains(current.Absent, id)
 	})
@@ -152,26 +152,26 @@ func (s Schedule) Updated(wanted Settings, active func(record.ID) bool, now time
 		return s
 	}
 	if !running {
-		return s.with(Version{Settings: wanted, From: now}, active, now)
+		return s.withVersion(Version{Settings: wanted, From: now}, active, now)
 	}
 	if newlyAbsent {
 		standIn := current
 		standIn.From, standIn.Absent = now, absent
-		s = s.with(standIn, active, now)
+		s = s.withVersion(standIn, active, now)
 	}
-	return s.with(current.followedBy(wanted, now), active, now)
+	return s.withVersion(current.nextVersion(wanted, now), active, now)
 }
 
-// followedBy gives the version that takes over at the next hand-over, with the member who follows the one whose turn it is.
-func (v *Version) followedBy(wanted Settings, now time.Time) Version {
+// nextVersion returns the version that takes over at the next handover, starting with the member after the current one.
+func (v *Version) nextVersion(wanted Settings, now time.Time) Version {
 	turn := v.turnOn(v.dayOf(now))
 	next := Version{Settings: wanted, Day: v.Day + (turn+1)*v.Days, Continues: true}
-	next.From = v.at(next.Day, 0)
+	next.From = v.wallTime(next.Day, 0)
 	if !v.sameStart(&wanted) {
-		// The first turn is the one of the new rhythm that begins nearest to the hand-over, so nobody gets a turn of an hour.
+		// Start with the turn of the new rhythm that begins nearest to the handover, so that nobody gets a one-hour turn.
 		day := wanted.dayOf(next.From)
 		next.Day = day - (day%wanted.Days+wanted.Days)%wanted.Days
-		if next.From.Sub(wanted.at(next.Day, 0)) > wanted.at(next.Day+wanted.Days, 0).Sub(next.From) {
+		if next.From.Sub(wanted.wallTime(next.Day, 0)) > wanted.wallTime(next.Day+wanted.Days, 0).Sub(next.From) {
 			next.Day += wanted.Days
 		}
 	}
@@ -186,16 +186,16 @@ func (v *Version) followedBy(wanted Settings, now time.Time) Version {
 	return next
 }
 
-// comparedDaysMax bounds how far ahead two schedules are compared.
-const comparedDaysMax = 2 * 366
+// maxComparedDays limits how far ahead two schedules are compared.
+const maxComparedDays = 2 * 366
 
-// with appends a version, and notes whose shifts it changes within two rounds.
-func (s Schedule) with(v Version, active func(record.ID) bool, now time.Time) Schedule {
+// withVersion appends a version and records whose shifts it alters within two full rotations.
+func (s Schedule) withVersion(v Version, active func(record.ID) bool, now time.Time) Schedule {
 	v.Made, v.Affected = now, nil
 	updated := append(slices.Clip(s), v)
-	before := s.at(v.From)
+	before := s.versionAt(v.From)
 	days := 2 * (max(len(before.Members), len(v.Members)) + 1) * max(before.Days, v.Days)
-	until := later(v.From, v.at(v.Day, 0)).AddDate(0, 0, min(days, comparedDaysMax))
+	until := maxTime(v.From, v.wallTime(v.Day, 0)).AddDate(0, 0, min(days, maxComparedDays))
 	was, is := byPerson(s.Shifts(now, until)), byPerson(updated.Shifts(now, until))
 	for _, id := range slices.Concat(v.Members, before.Members, s[len(s)-1].Members) {
 		same := slices.EqualFunc(was[id], is[id], func(a, b Shift) bool { return a.From.Equal(b.From) && a.To.Equal(b.To) })
@@ -215,9 +215,10 @@ func byPerson(shifts []Shift) map[record.ID][]Shift {
 	return all
 }
 
-func touching(shifts []Shift, from, to time.Time) []Shift {
+// overlapping removes, in place, the shifts that do not overlap [from, to).
+func overlapping(shifts []Shift, from, to time.Time) []Shift {
 	return slices.DeleteFunc(shifts, func(s Shift) bool { return !s.To.After(from) || !s.From.Before(to) })
 }
 
-func earlier(a, b time.Time) time.Time { return slices.MinFunc([]time.Time{a, b}, time.Time.Compare) }
-func later(a, b time.Time) time.Time   { return slices.MaxFunc([]time.Time{a, b}, time.Time.Compare) }
+func minTime(a, b time.Time) time.Time { return slices.MinFunc([]time.Time{a, b}, time.Time.Compare) }
+func maxTime(a, b time.Time) time.Time { return slices.MaxFunc([]time.Time{a, b}, time.Time.Compare) }

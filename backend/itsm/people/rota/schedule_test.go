@@ -24,8 +24,8 @@ func everybodyBut(inactive ...record.ID) func(record.ID) bool {
 
 func initial(id record.ID) string { return string(rune('A' + id[0] - 1)) }
 
-// listed writes each shift as the person's initial and its start.
-func listed(shifts []Shift) string {
+// formatShifts formats each shift as the person's initial and its start.
+func formatShifts(shifts []Shift) string {
 	var words []string
 	for _, shift := range shifts {
 		words = append(words, initial(shift.Person)+shift.From.In(berlin("2026-01-01 00:00").Location()).Format(" 01-02 15h"))
@@ -58,7 +58,7 @@ func TestEditsApplyFromTheNextHandOver(t *testing.T) {
 		"everybody removed": {weekly(), nil, "", "ABC"},
 	} {
 		schedule := Schedule{{Settings: weekly(ana, ben, cem)}}.Updated(c.wanted, everybodyBut(c.inactive...), now)
-		if got := listed(schedule.Shifts(berlin("2026-01-20 00:00"), berlin("2026-02-18 00:00"))); got != strings.TrimSuffix(past+c.want, ", ") {
+		if got := formatShifts(schedule.Shifts(berlin("2026-01-20 00:00"), berlin("2026-02-18 00:00"))); got != strings.TrimSuffix(past+c.want, ", ") {
 			t.Errorf("%s: %s", name, got)
 		}
 		affected := ""
@@ -79,7 +79,7 @@ func TestNoSequenceOfEditsChangesThePastOrPagesAnInactiveMember(t *testing.T) {
 		worked := func() string {
 			shifts := schedule.Shifts(start, now)
 			if last := len(shifts) - 1; last >= 0 {
-				shifts[last].To = earlier(shifts[last].To, now)
+				shifts[last].To = minTime(shifts[last].To, now)
 			}
 			var text strings.Builder
 			for _, shift := range shifts {

@@ -19,7 +19,6 @@ func at(zone, wall string) time.Time {
 
 func berlin(wall string) time.Time { return at("Europe/Berlin", wall) }
 
-// Cases 31 and 32.
 func TestShiftsGoByTheWallAndLastRealHours(t *testing.T) {
 	weeks := &Rota{Schedule: Schedule{{Settings: weekly(ana, ben)}}}
 	nightly := Settings{Members: []record.ID{ana, ben}, First: berlin("2026-01-05 20:00"), Days: 7, Hours: 12}
@@ -36,7 +35,6 @@ func TestShiftsGoByTheWallAndLastRealHours(t *testing.T) {
 	}
 }
 
-// Case 33.
 func TestTwoZonesLeaveAGap(t *testing.T) {
 	from, to := berlin("2026-03-10 00:00"), berlin("2026-03-11 00:00")
 	var all []Shift

@@ -10,52 +10,53 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// Finding is something that is wrong with a plan, with the way out of it.
+// Finding is a defect of a plan. Its sentence also says how to fix it.
 type Finding struct {
 	Sentence string
-	Blocks   bool      // the plan is not put into force with it
-	About    record.ID // the step or role at which it is put right; zero: the plan
+	Blocks   bool      // the plan cannot be put into force until this is fixed
+	About    record.ID // the step or role to edit; zero for the plan itself
 }
 
-// InUse reports whether a record is a plan that can be started or included.
+// IsUsable reports whether a record is a plan that can be activated or included.
 func InUse(plan *record.State) bool {
 	return plan.Kind == KindPlan && !plan.Archived && plan.Shown(trait.FieldStatus).AsText() != Retired
 }
 
-// Check gives a plan's steps with their planned times, counted from the zero time, and all that is wrong with it.
+// Validate returns a plan's steps with their planned times, counted from the zero time, and all its defects.
 func Check(records Records, plan *record.State) (*Forecast, []Finding) {
 	steps, findings := Course(records, plan)
 	if len(steps) == 0 {
 		findings = append(findings, Finding{Sentence: NoSteps, Blocks: true})
 	}
 	roles := RolesOf(records, steps)
-	forecast := (&Event{Steps: steps, TakeUp: usualTakeUp}).Forecast(roles, time.Time{})
-	findings = append(findings, unstaffed(steps, roles)...)
+	forecast := (&Event{Steps: steps, AcknowledgeTimeout: defaultAcknowledgeTimeout}).Forecast(roles, time.Time{})
+	findings = append(findings, staffingFindings(steps, roles)...)
 	for i := range forecast.Steps {
 		if step := &steps[i]; len(step.Answers) == 1 {
 			findings = append(findings, Finding{About: step.Record(), Sentence: fmt.Sprintf("“%s” has only one answer. Enter each by itself.", step.Title)})
 		}
-		if step := &forecast.Steps[i]; step.Behind != nil && step.Slack == 0 {
+		if step := &forecast.Steps[i]; step.BlockedBy != nil && step.Slack == 0 {
 			findings = append(findings, Finding{About: step.Record(), Sentence: fmt.Sprintf(
 				"%s has both “%s” and “%s”, which waits %d min for that. Give one of them to somebody else.",
-				titleOf(records.One(step.Person)), step.Behind.Title, step.Title, Minutes(step.Begin.Sub(step.Ready)),
+				titleOf(records.One(step.Person)), step.BlockedBy.Title, step.Title, Minutes(step.Begin.Sub(step.Ready)),
 			)})
 		}
 	}
 	return forecast, findings
 }
 
-// NoSteps is said of an empty plan.
+// NoStepsMessage is the finding for an empty plan.
 const NoSteps = "The plan has no steps yet. Add the first one."
 
-func unstaffed(steps []Step, roles map[record.ID]Role) (findings []Finding) {
-	told := map[record.ID]bool{}
+// staffingFindings reports steps without a role, and roles without a holder or deputy, once per role.
+func staffingFindings(steps []Step, roles map[record.ID]Role) (findings []Finding) {
+	reported := map[record.ID]bool{}
 	for i := range steps {
 		step := &steps[i]
-		role, there := roles[step.Role]
+		role, found := roles[step.Role]
 		switch {
-		case told[step.Role]:
-		case !there:
+		case reported[step.Role]:
+		case !found:
 			sentence := fmt.Sprintf("Nobody does “%s”. Give the step a role, or the plan a leading role.", step.Title)
 			findings = append(findings, Finding{Sentence: sentence, Blocks: true, About: step.Record()})
 		case role.Holder == record.ID{}:
@@ -64,22 +65,23 @@ func unstaffed(steps []Step, roles map[record.ID]Role) (findings []Finding) {
 		case role.Deputy == record.ID{}:
 			findings = append(findings, Finding{Sentence: fmt.Sprintf("The role “%s” has no deputy. Name a second person.", role.Title), About: role.ID})
 		}
-		told[step.Role] = true
+		reported[step.Role] = true
 	}
 	return findings
 }
 
-// Guarded reports whether Refusal has anything to say about a field.
+// IsValidatedStepField reports whether StepFieldRefusal checks a field.
 func Guarded(field string) bool {
 	return field == FieldAfter || field == FieldDecision || field == FieldIncludes || field == FieldMinutes
 }
 
-// Refusal says why a value cannot be written to a step of a plan: it closes a circle, or is no duration. "": it can.
+// StepFieldRefusal explains why a value cannot be written to a step: it would create a cycle, or the duration is out of range. It
+// returns "" if the value is acceptable.
 func Refusal(records Records, plan, step record.ID, field string, value record.Value) string {
 	switch field {
 	case FieldAfter, FieldDecision:
-		if way := wayTo(records, value.AsRef(), step, awaitedBy, map[record.ID]bool{}); way != nil {
-			return circleOfSteps(way).Sentence
+		if path := findPath(records, value.AsRef(), step, prerequisites, map[record.ID]bool{}); path != nil {
+			return stepCycleFinding(path).Sentence
 		}
 	case FieldIncludes:
 		included := func(by *record.State) (plans []record.ID) {
@@ -88,8 +90,8 @@ func Refusal(records Records, plan, step record.ID, field string, value record.V
 			}
 			return plans
 		}
-		if way := wayTo(records, value.AsRef(), plan, included, map[record.ID]bool{}); way != nil {
-			return circleOfPlans(way).Sentence
+		if path := findPath(records, value.AsRef(), plan, included, map[record.ID]bool{}); path != nil {
+			return planCycleFinding(path).Sentence
 		}
 	case FieldMinutes:
 		if value.AsInteger() != int64(boundedMinutes(value)) {
@@ -99,51 +101,52 @@ func Refusal(records Records, plan, step record.ID, field string, value record.V
 	return ""
 }
 
-// wayTo gives the records from one to another, both included; nil: nothing leads there.
-func wayTo(records Records, from, to record.ID, next func(*record.State) []record.ID, tried map[record.ID]bool) []*record.State {
+// findPath returns a path between two records, including both ends, or nil if there is none.
+func findPath(records Records, from, to record.ID, next func(*record.State) []record.ID, visited map[record.ID]bool) []*record.State {
 	state := records.One(from)
-	if state == nil || tried[from] {
+	if state == nil || visited[from] {
 		return nil
 	}
 	if from == to {
 		return []*record.State{state}
 	}
-	tried[from] = true
+	visited[from] = true
 	for _, id := range next(state) {
-		if way := wayTo(records, id, to, next, tried); way != nil {
-			return slices.Insert(way, 0, state)
+		if path := findPath(records, id, to, next, visited); path != nil {
+			return slices.Insert(path, 0, state)
 		}
 	}
 	return nil
 }
 
-func round(circle []*record.State) string {
-	titles := make([]string, 0, len(circle)+1)
-	for _, state := range circle {
+// formatCycle formats a cycle as "A → B → A".
+func formatCycle(cycle []*record.State) string {
+	titles := make([]string, 0, len(cycle)+1)
+	for _, state := range cycle {
 		titles = append(titles, titleOf(state))
 	}
 	return strings.Join(append(titles, titles[0]), " → ")
 }
 
-func circleOfSteps(circle []*record.State) Finding {
-	last := circle[len(circle)-1]
+func stepCycleFinding(cycle []*record.State) Finding {
+	last := cycle[len(cycle)-1]
 	return Finding{Blocks: true, About: last.ID, Sentence: fmt.Sprintf(
-		"These steps wait for each other: %s. Do not let “%s” wait for “%s”.", round(circle), titleOf(last), titleOf(circle[0]),
+		"These steps wait for each other: %s. Do not let “%s” wait for “%s”.", formatCycle(cycle), titleOf(last), titleOf(cycle[0]),
 	)}
 }
 
-func circleOfPlans(circle []*record.State) Finding {
-	return Finding{Blocks: true, Sentence: fmt.Sprintf("These plans include each other: %s. Move what they share into a plan of its own.", round(circle))}
+func planCycleFinding(cycle []*record.State) Finding {
+	return Finding{Blocks: true, Sentence: fmt.Sprintf("These plans include each other: %s. Move what they share into a plan of its own.", formatCycle(cycle))}
 }
 
-func planGone(step *record.State) Finding {
+func missingPlanFinding(step *record.State) Finding {
 	return Finding{Blocks: true, About: step.ID, Sentence: fmt.Sprintf("“%s” includes a plan that is retired or gone. Choose another one.", titleOf(step))}
 }
 
-func answerGone(step *record.State) Finding {
+func missingAnswerFinding(step *record.State) Finding {
 	return Finding{Blocks: true, About: step.ID, Sentence: fmt.Sprintf("“%s” waits for an answer that nobody can give. Choose another one.", titleOf(step))}
 }
 
-func tooLong() Finding {
+func tooManyStepsFinding() Finding {
 	return Finding{Blocks: true, Sentence: fmt.Sprintf("The plan has more than %d steps; the rest is left out. Split it.", StepsMax)}
 }

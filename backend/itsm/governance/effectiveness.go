@@ -8,10 +8,10 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Light says how a control, or a part of its evidence, stands.
+// Light is the traffic-light status of a control or of a part of its evidence.
 type Light string
 
-// The lights. Unlit means that there is not enough data to judge by.
+// Traffic lights. Unlit means that there is not enough data for a verdict.
 const (
 	Unlit Light = "none"
 	Green Light = "green"
@@ -19,10 +19,11 @@ const (
 	Red   Light = "red"
 )
 
-// Holds reports whether it can be relied on.
+// IsEffective reports whether the light is green or amber.
 func (l Light) Holds() bool { return l == Green || l == Amber }
 
-// WorstFirst returns the lights in order of severity. Missing data ranks below both lights that hold: unknown is not passed.
+// WorstFirst returns the lights in order of severity. Missing data ranks as worse than amber and green, because unknown does not mean
+// passed.
 func WorstFirst() []Light { return []Light{Red, Unlit, Amber, Green} }
 
 // Worst returns the worst of some lights, or Unlit if there are none.
@@ -35,7 +36,7 @@ func Worst(lights []Light) Light {
 	return Unlit
 }
 
-// Verdict is what an indicator says about one record.
+// Verdict is an indicator's result for one record.
 type Verdict int
 
 // The verdicts.
@@ -46,7 +47,7 @@ const (
 	NotApplicable
 )
 
-// VerdictOf returns Fails for a record that is known to fail, and Passes only if there is data to pass it on.
+// VerdictOf returns Fails for a record that is known to fail, NoData if data is missing, and otherwise Passes.
 func VerdictOf(fails, hasData bool) Verdict {
 	switch {
 	case fails:
@@ -57,8 +58,8 @@ func VerdictOf(fails, hasData bool) Verdict {
 	return Passes
 }
 
-// LightWithUnknown is LightOf where some of the records have no data. These use up the tolerance of a tenth as failures do, but do not
-// dilute the failures among the others.
+// LightWithUnknown is like LightOf when some records have no data. These use up the 10% tolerance as failures do, but do not dilute the
+// failures among the others.
 func LightWithUnknown(failing, unknown, all int) Light {
 	switch light := LightOf(failing+unknown, all); {
 	case light != Red:
@@ -69,7 +70,7 @@ func LightWithUnknown(failing, unknown, all int) Light {
 	return Unlit
 }
 
-// LightOf judges how many of some records fail: up to a tenth is amber.
+// LightOf returns green if no record fails, amber for up to 10% and red above that. It is Unlit if there are no records.
 func LightOf(failing, all int) Light {
 	switch {
 	case all == 0:
@@ -82,38 +83,38 @@ func LightOf(failing, all int) Light {
 	return Red
 }
 
-// Test is the evidence that counts for a control.
+// Test is the evidence that currently counts for a control.
 type Test struct {
-	Evidence *record.State // nil: there is none
-	Until    time.Time     // its last valid day
+	Evidence *record.State // nil if there is none
+	Until    time.Time     // the last day on which the evidence is valid
 	Light    Light
 }
 
 const (
-	usualMonths = 12
-	warningDays = 14
+	defaultTestIntervalMonths = 12
+	warningDays               = 14
 )
 
-// LastTest judges the newest evidence that does not lie ahead; of one day, a failed test wins.
-// A control with months between tests fails without any.
+// LastTest evaluates the newest evidence that is not dated in the future; on the same day, a failed test wins. A control with a test
+// interval and no evidence is red.
 func LastTest(control *record.State, evidence []*record.State, now time.Time) Test {
 	test := Test{Light: Red}
 	var on time.Time
-	for _, one := range evidence {
-		day := DayOf(one, FieldTestedOn, now.Location())
+	for _, item := range evidence {
+		day := DayOf(item, FieldTestedOn, now.Location())
 		if test.Evidence != nil && day.Equal(on) && test.Evidence.Text(FieldResult) != Passed {
 			continue
 		}
-		// In a zone further east, tomorrow has begun.
-		if !day.Before(on) && (!day.After(now) || !one.Time(FieldTestedOn).After(now)) {
-			test.Evidence, on = one, day
+		// Tomorrow may already have begun in a time zone further east.
+		if !day.Before(on) && (!day.After(now) || !item.Time(FieldTestedOn).After(now)) {
+			test.Evidence, on = item, day
 		}
 	}
-	months := int(control.Integer(FieldMonths))
+	months := int(control.Integer(FieldTestIntervalMonths))
 	if test.Evidence == nil {
 		return Test{Light: LightOf(months, months)}
 	}
-	test.Until = cmp.Or(DayOf(test.Evidence, FieldValidUntil, now.Location()), on.AddDate(0, cmp.Or(months, usualMonths), 0))
+	test.Until = cmp.Or(DayOf(test.Evidence, FieldValidUntil, now.Location()), on.AddDate(0, cmp.Or(months, defaultTestIntervalMonths), 0))
 	switch {
 	case test.Evidence.Text(FieldResult) != Passed || IsOver(test.Until, now):
 	case IsOver(test.Until, now.AddDate(0, 0, warningDays)):
@@ -124,12 +125,12 @@ func LastTest(control *record.State, evidence []*record.State, now time.Time) Te
 	return test
 }
 
-// LastHeld gives when a control with a light last held; zero: never, as far as anybody noted.
+// LastEffective returns when a control with the given light was last effective, or zero if that was never recorded.
 func LastHeld(control *record.State, light Light, test Test, now time.Time) (at time.Time) {
-	switch noted := control.Text(FieldNoted); {
-	case light.Holds() || noted == Passed:
+	switch recorded := control.Text(FieldNoted); {
+	case light.Holds() || recorded == Passed:
 		at = now
-	case noted == Failed:
+	case recorded == Failed:
 		at = control.Origin(FieldNoted).When().Time()
 	}
 	if IsOver(test.Until, cmp.Or(at, now)) && test.Evidence.Text(FieldResult) == Passed {

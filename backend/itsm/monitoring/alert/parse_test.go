@@ -12,8 +12,8 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// calls are what tools send, or the files that hold it, with what that means.
-var calls = map[string]string{
+// payloads maps request bodies, or the files that hold them, to the expected signals.
+var payloads = map[string]string{
 	"alertmanager-firing.json":     "open critical billing.northlake.example 09:14:07 Billing portal does not answer",
 	"alertmanager-resolved.json":   "clear critical billing.northlake.example 09:41:37 Billing portal does not answer",
 	"grafana.json":                 "open high  10:20:00 Pump room P2 is at 41.6 °C; clear high  10:15:00 Pump room P3",
@@ -30,12 +30,12 @@ var calls = map[string]string{
 	"":                               "An alert needs a title",
 }
 
-func bodyOf(t testing.TB, call string) []byte {
+func bodyOf(t testing.TB, payload string) []byte {
 	t.Helper()
-	if !strings.HasSuffix(call, ".json") {
-		return []byte(call)
+	if !strings.HasSuffix(payload, ".json") {
+		return []byte(payload)
 	}
-	body, err := os.ReadFile(filepath.Join("testdata", call))
+	body, err := os.ReadFile(filepath.Join("testdata", payload))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -43,8 +43,8 @@ func bodyOf(t testing.TB, call string) []byte {
 }
 
 func TestWhatToolsSend(t *testing.T) {
-	for call, want := range calls {
-		signals, err := Read(bodyOf(t, call))
+	for payload, want := range payloads {
+		signals, err := Read(bodyOf(t, payload))
 		var got []string
 		if err != nil {
 			got = append(got, fault.SentenceOf(err))
@@ -57,14 +57,14 @@ func TestWhatToolsSend(t *testing.T) {
 			got = append(got, fmt.Sprintf("%s %s %s %s %s", state, s.Severity, s.Host, at.UTC().Format(time.TimeOnly), s.Title))
 		}
 		if !strings.HasPrefix(strings.Join(got, "; "), want) {
-			t.Errorf("%s: %q, want %q", call, got, want)
+			t.Errorf("%s: %q, want %q", payload, got, want)
 		}
 	}
 }
 
 func FuzzRead(f *testing.F) {
-	for call := range calls {
-		f.Add(bodyOf(f, call))
+	for payload := range payloads {
+		f.Add(bodyOf(f, payload))
 	}
 	f.Fuzz(func(t *testing.T, body []byte) {
 		signals, err := Read(body)
@@ -72,7 +72,7 @@ func FuzzRead(f *testing.F) {
 			t.Fatal(err)
 		}
 		for _, s := range signals {
-			if s.Title == "" || !utf8.ValidString(s.Title+s.Text+s.Host) || len([]rune(s.Text)) > textRunesMax {
+			if s.Title == "" || !utf8.ValidString(s.Title+s.Text+s.Host) || len([]rune(s.Text)) > maxTextRunes {
 				t.Errorf("%+v", s)
 			}
 		}

@@ -12,24 +12,24 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// The kinds that the program keeps about connections.
+// Record kinds that the program itself maintains for connections.
 const (
 	KindSecret   = "connection_secret"
-	KindProgress = "connection_progress" // how far a job has come, and what is in its way
-	KindDelivery = "delivery"            // a mail or a call that goes out
-	KindMail     = "mail"                // one that came in, with its original
+	KindProgress = "connection_progress" // a job's cursor and its current error
+	KindDelivery = "delivery"            // an outgoing mail or webhook call
+	KindMail     = "mail"                // an incoming mail, with the original message
 )
 
-// Their fields.
+// Fields of these kinds.
 const (
 	FieldConnection = "connection"
 	FieldSealed     = "sealed"
 	FieldTrouble    = "trouble"
-	FieldAnswer     = "last_answer" // the other side's own words
-	FieldPosition   = "position"    // JSON, which each job reads in its own way
+	FieldAnswer     = "last_answer" // the remote system's last response, verbatim
+	FieldPosition   = "position"    // the job's cursor as JSON, in a format of the job's choosing
 	FieldAbout      = "about"
 	FieldRecipient  = "recipient"
-	FieldTells      = "tells" // the key of a notice, or the names of the fields that changed
+	FieldTells      = "tells" // the key of a notice, or the names of the edited fields
 	FieldStanding   = "delivery_status"
 	FieldTries      = "tries"
 	FieldNextTry    = "next_try"
@@ -39,7 +39,7 @@ const (
 	FieldNoReceipt  = "no_receipt"
 )
 
-// How it stands with a delivery.
+// Delivery statuses.
 const (
 	Waiting = "waiting"
 	Sent    = "sent"
@@ -47,7 +47,7 @@ const (
 	Dropped = "dropped"
 )
 
-// What became of a mail.
+// Outcomes of an incoming mail.
 const (
 	Opened   = "opened"
 	Replied  = "replied"
@@ -55,8 +55,8 @@ const (
 	SetAside = "set_aside"
 )
 
-func clericalKinds() []record.Kind {
-	kept := func(name, label string, shared bool, fields []record.Definition) record.Kind {
+func bookkeepingKinds() []record.Kind {
+	define := func(name, label string, shared bool, fields []record.Definition) record.Kind {
 		fields = append([]record.Definition{
 			{Name: trait.FieldTitle, Label: "Title", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldConnection, Label: "Connection", Rule: record.RuleRegister, Type: record.TypeRef, Filter: true},
@@ -64,15 +64,15 @@ func clericalKinds() []record.Kind {
 		return trait.Compose(record.Kind{Name: name, Label: label, Shared: shared, Title: trait.FieldTitle, Fields: fields}, trait.Operating, trait.Clerical)
 	}
 	return []record.Kind{
-		kept(KindSecret, "Secret", true, []record.Definition{
+		define(KindSecret, "Secret", true, []record.Definition{
 			{Name: FieldSealed, Label: "Sealed", Rule: record.RuleRegister, Type: record.TypeEntry},
 		}),
-		kept(KindProgress, "Progress", true, []record.Definition{
+		define(KindProgress, "Progress", true, []record.Definition{
 			{Name: FieldTrouble, Label: "Trouble", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldAnswer, Label: "Last answer", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldPosition, Label: "Position", Rule: record.RuleRegister, Type: record.TypeText},
 		}),
-		kept(KindDelivery, "Delivery", false, []record.Definition{
+		define(KindDelivery, "Delivery", false, []record.Definition{
 			{Name: FieldAbout, Label: "About", Rule: record.RuleRegister, Type: record.TypeRef, Filter: true},
 			{Name: FieldRecipient, Label: "Recipient", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Person, Filter: true},
 			{Name: FieldTells, Label: "Tells", Rule: record.RuleRegister, Type: record.TypeText},
@@ -86,7 +86,7 @@ func clericalKinds() []record.Kind {
 			{Name: FieldNextTry, Label: "Next try", Rule: record.RuleRegister, Type: record.TypeInstant},
 			{Name: FieldAnswer, Label: "Last answer", Rule: record.RuleRegister, Type: record.TypeText},
 		}),
-		kept(KindMail, "Mail", false, []record.Definition{
+		define(KindMail, "Mail", false, []record.Definition{
 			{Name: FieldAbout, Label: "About", Rule: record.RuleRegister, Type: record.TypeRef, Filter: true},
 			{Name: FieldSender, Label: "Sender", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldMessageID, Label: "Message id", Rule: record.RuleRegister, Type: record.TypeText},
@@ -104,26 +104,27 @@ func clericalKinds() []record.Kind {
 	}
 }
 
-// SecretOf gives the id of a connection's secret.
+// SecretID returns the id of the record that holds a connection's secret.
 func SecretOf(connection record.ID) record.ID { return uuid.NewSHA1(connection, []byte("secret")) }
 
-// The jobs that a connection has.
+// The jobs of a connection.
 const (
 	In  = "in"
 	Out = "out"
 )
 
-// ProgressOf gives the id of what is kept of a job.
+// ProgressID returns the id of the progress record of a connection's job.
 func ProgressOf(connection record.ID, job string) record.ID {
 	return uuid.NewSHA1(connection, []byte("progress "+job))
 }
 
-// MailCalled gives the id of the mail with a Message-ID.
+// MailID returns the id of the record for the mail with the given Message-ID.
 func MailCalled(messageID string) record.ID {
 	return uuid.NewSHA1(uuid.NameSpaceURL, []byte("mid:"+messageID))
 }
 
-// Backoff gives the pause after so many failed tries, from 1; false after ten, which take three days.
+// Backoff returns the delay after the given number of failed attempts, counted from 1. It returns false after ten attempts, which span
+// three days.
 func Backoff(tries int64) (time.Duration, bool) {
 	pauses := []time.Duration{
 		5 * time.Second, 5 * time.Minute, 30 * time.Minute, 2 * time.Hour, 5 * time.Hour, 10 * time.Hour, 14 * time.Hour, 20 * time.Hour, 24 * time.Hour,
@@ -134,13 +135,14 @@ func Backoff(tries int64) (time.Duration, bool) {
 	return pauses[max(tries, 1)-1], true
 }
 
-// Position gives how far a job has come, as it is kept. It takes plain data.
-func Position(of any) record.Value {
-	raw, _ := json.Marshal(of)
+// EncodePosition encodes a job's cursor for FieldPosition. The cursor must be encodable as JSON.
+func Position(cursor any) record.Value {
+	raw, _ := json.Marshal(cursor)
 	return record.Text(string(raw))
 }
 
-// PositionIn reads it back. Where there is none that can be read, a job begins anew.
+// DecodePosition returns the cursor of a progress record. If it is missing or unreadable, the result is the zero value and the job
+// starts over.
 func PositionIn[T any](progress *record.State) (position T) {
 	if progress != nil && json.Unmarshal([]byte(progress.Text(FieldPosition)), &position) != nil {
 		return *new(T)
@@ -148,7 +150,7 @@ func PositionIn[T any](progress *record.State) (position T) {
 	return position
 }
 
-// WaitingAt gives the filter for the deliveries that wait at a connection.
+// WaitingDeliveriesFilter returns the filter that selects a connection's waiting deliveries.
 func WaitingAt(connection record.ID) map[string][]string {
 	return map[string][]string{FieldConnection: {connection.String()}, FieldStanding: {Waiting}}
 }

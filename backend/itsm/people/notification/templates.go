@@ -9,7 +9,7 @@ import (
 	"holdfast/backend/engine/identity"
 )
 
-// Parts of mails that are no occasion.
+// Names of the mail templates that do not belong to an occasion.
 const (
 	Footer = "footer"
 	Link   = "link"
@@ -19,10 +19,10 @@ const (
 // answerInNote cannot be reworded, because earlier releases reject a configuration with a key that they do not know.
 const answerInNote = "answer_in_note"
 
-// Wording has an organisation's own texts for mail, by language and occasion.
+// Templates holds an organisation's custom mail texts, by language and occasion.
 type Wording map[string]map[string]string
 
-var usual = map[string]struct{ english, german string }{
+var defaultTemplates = map[string]struct{ english, german string }{
 	Receipt:  {"Thank you. We have your message under the number {number}.", "Vielen Dank. Wir haben Ihr Anliegen unter der Nummer {number} aufgenommen."},
 	Answer:   {"{text}\n\n{by}", "{text}\n\n{by}"},
 	Resolved: {"{number} is resolved:\n\n{text}", "{number} ist erledigt:\n\n{text}"},
@@ -53,26 +53,26 @@ var usual = map[string]struct{ english, german string }{
 	Digest: {"News on {text} records", "Neues zu {text} Einträgen"},
 }
 
-// Worded names the texts that an organisation can replace.
+// CustomizableTemplates returns the names of the templates that an organisation can replace.
 func Worded() []string {
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(usual)), func(name string) bool { return name == answerInNote })
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(defaultTemplates)), func(name string) bool { return name == answerInNote })
 }
 
-// Facts are what a text can name, each in braces and small letters.
+// Placeholders are the values that a template can use, each written in lower case and in braces.
 type Facts struct{ Name, Number, Title, By, Text string }
 
-// Say gives a text with its facts filled in.
+// Render returns the custom or default text for an occasion with its placeholders filled in.
 func (w Wording) Say(language, occasion string, f Facts) string {
-	text := cmp.Or(w["en"][occasion], usual[occasion].english)
+	text := cmp.Or(w["en"][occasion], defaultTemplates[occasion].english)
 	if language == identity.German {
-		text = cmp.Or(w[language][occasion], usual[occasion].german)
+		text = cmp.Or(w[language][occasion], defaultTemplates[occasion].german)
 	}
 	return strings.TrimSpace(strings.NewReplacer("{name}", f.Name, "{number}", f.Number, "{title}", f.Title, "{by}", f.By, "{text}", f.Text).Replace(text))
 }
 
-// Mistake says what is wrong with an own text; "": nothing.
+// ValidateTemplate returns what is wrong with a custom template, or "" if it is valid.
 func Mistake(occasion, text string) string {
-	if strings.Contains(usual[occasion].english, "{text}") && !strings.Contains(text, "{text}") {
+	if strings.Contains(defaultTemplates[occasion].english, "{text}") && !strings.Contains(text, "{text}") {
 		return "This needs {text}, which stands for what there is to tell."
 	}
 	if strings.Contains(Wording{"en": {occasion: text}}.Say("en", occasion, Facts{}), "{") {

@@ -10,15 +10,16 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// monthsOf returns the length of a price's period, or 0 for a one-off price.
-func monthsOf(period contract.Period) int {
+// periodMonths returns the length of a billing period, or 0 for a one-off price.
+func periodMonths(period contract.Period) int {
 	return map[contract.Period]int{contract.PerMonth: 1, contract.PerQuarter: 3, contract.PerHalfYear: 6, contract.PerYear: 12}[period]
 }
 
-// Instalments repeats a contract's price for each of its periods until it ends, and at most until a day. A last part of a period costs its months.
+// Instalments repeats a contract's price for each billing period until the contract ends, but not beyond until. A final partial period
+// is prorated by month.
 func Instalments(whole Payment, period contract.Period, until sla.Date, zone *time.Location) (payments []Payment) {
 	state, months := whole.Of, whole.Months
-	each := monthsOf(period)
+	each := periodMonths(period)
 	if each == 0 {
 		return []Payment{whole}
 	}

@@ -10,14 +10,14 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// The ways on which a notice arrives.
+// Notification channels.
 const (
 	ByMail   = "mail"
 	BySystem = "system"
 	InWindow = "window"
 )
 
-// Wishes say how somebody wants to be told. The zero value wants everything at once.
+// Wishes are a person's notification preferences. The zero value delivers everything immediately.
 type Wishes struct {
 	Off        []string `json:"off" doc:"such as mail:assigned. Ways: mail, system, window. Occasions: assigned, reply, mention, approval, clock, shifts"`
 	QuietFrom  string   `json:"quietFrom" pattern:"^(([01][0-9]|2[0-3]):[0-5][0-9])?$"`
@@ -25,28 +25,28 @@ type Wishes struct {
 	Zone       string   `json:"zone" doc:"of the quiet hours, such as Europe/Berlin"`
 }
 
-// WishesOf reads those of a person, who may be nil.
+// PreferencesOf returns the preferences of a person, who may be nil.
 func WishesOf(person *record.State) Wishes {
-	var said map[string]record.Value
+	var named map[string]record.Value
 	if person != nil {
-		said = person.Shown(identity.FieldWishes).AsNamed()
+		named = person.Shown(identity.FieldWishes).AsNamed()
 	}
-	return Wishes{strings.Fields(said["off"].AsText()), said["from"].AsText(), said["until"].AsText(), said["zone"].AsText()}
+	return Wishes{strings.Fields(named["off"].AsText()), named["from"].AsText(), named["until"].AsText(), named["zone"].AsText()}
 }
 
-// Value gives them as a person's record keeps them.
+// Value encodes the preferences for the person's record.
 func (w Wishes) Value() record.Value {
 	return record.Named(map[string]record.Value{
 		"off": record.Text(strings.Join(w.Off, " ")), "from": record.Text(w.QuietFrom), "until": record.Text(w.QuietUntil), "zone": record.Text(cmp.Or(w.Zone, "UTC")),
 	})
 }
 
-// Wants reports whether an occasion is told on a way.
-func (w Wishes) Wants(way, occasion string) bool {
-	return occasion == CallOut || !slices.Contains(w.Off, way+":"+occasion)
+// IsEnabled reports whether an occasion is delivered on a channel.
+func (w Wishes) Wants(channel, occasion string) bool {
+	return occasion == CallOut || !slices.Contains(w.Off, channel+":"+occasion)
 }
 
-// Holds reports whether quiet hours keep an occasion back at an instant. They go by the clock on the wall, and may span midnight.
+// IsHeldBack reports whether quiet hours delay an occasion at now. They follow the wall clock and may span midnight.
 func (w Wishes) Holds(occasion string, now time.Time) bool {
 	if w.QuietFrom == "" || w.QuietUntil == "" || occasion == CallOut || ForCaller(occasion) {
 		return false

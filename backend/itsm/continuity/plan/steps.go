@@ -1,0 +1,208 @@
+package plan
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/google/uuid"
+
+	"holdfast/backend/engine/record"
+)
+
+const (
+	// MaxSteps limits the steps of a plan, counting those of included plans.
+	StepsMax = 500
+	// MaxStepMinutes is a year. Anything longer is a typing error.
+	MaxStepMinutes = 365 * 24 * 60
+)
+
+// Step is one task of an expanded plan.
+type Step struct {
+	// Key is the id of the step's record, prefixed by the ids of the steps that include its plan, separated by slashes.
+	Key      string
+	Title    string
+	From     string // the title of the included plan that it comes from
+	Minutes  int
+	Role     record.ID
+	After    []string // the keys of its prerequisites
+	Restores []record.ID
+	Answers  []string // the possible answers, if the step is a decision
+	OnlyIf   []Condition
+}
+
+// Condition requires a decision to have a particular answer.
+type Condition struct{ Decision, Answer string }
+
+// Record returns the id of the record that defines the step.
+func (s *Step) Record() record.ID {
+	id, _ := uuid.Parse(s.Key[strings.LastIndex(s.Key, "/")+1:]) // a malformed key yields the zero id
+	return id
+}
+
+// excludes reports whether two steps belong to different answers of one decision.
+func (s *Step) excludes(other *Step) bool {
+	for _, mine := range s.OnlyIf {
+		if slices.ContainsFunc(other.OnlyIf, func(c Condition) bool { return c.Decision == mine.Decision && c.Answer != mine.Answer }) {
+			return true
+		}
+	}
+	return false
+}
+
+// ExpandSteps returns the steps of a plan and of all included plans in dependency order, and any defects of that order. Two people who
+// edit offline can create a cycle that neither sees. It is broken and reported, so that the plan can still be activated.
+func Course(records Records, plan *record.State) ([]Step, []Finding) {
+	x := &expander{records: records}
+	x.expandPlan(plan, Step{}, nil)
+	if x.count > StepsMax {
+		x.findings = append(x.findings, tooManyStepsFinding())
+	}
+	return x.steps, x.findings
+}
+
+// expander collects the steps and findings while a plan and its included plans are flattened.
+type expander struct {
+	records  Records
+	steps    []Step
+	findings []Finding
+	count    int
+}
+
+// expandPlan adds the steps of a plan in place of the step that includes it, and returns the keys of its final steps. ancestors are the
+// plans that include it.
+func (x *expander) expandPlan(plan *record.State, place Step, ancestors []*record.State) []string {
+	if at := slices.IndexFunc(ancestors, func(s *record.State) bool { return s.ID == plan.ID }); at >= 0 {
+		x.findings = append(x.findings, planCycleFinding(ancestors[at:]))
+		return place.After
+	}
+	ancestors = append(slices.Clip(ancestors), plan)
+	place.Role = cmp.Or(plan.Shown(FieldLeadRole).AsRef(), place.Role)
+	first := len(x.steps)
+	ends := map[record.ID][]string{}
+	for _, state := range x.sortedSteps(plan.ID) {
+		step := x.readStep(state, &place, ends)
+		if state.Archived { // its dependants inherit its prerequisites
+			ends[state.ID] = step.After
+			continue
+		}
+		if x.count++; x.count > StepsMax {
+			break
+		}
+		ends[state.ID] = x.add(state, step, ancestors)
+	}
+	if len(x.steps) == first {
+		return place.After
+	}
+	return finalSteps(x.steps[first:], slices.Concat(place.Restores, plan.Refs(FieldRestores)))
+}
+
+// add appends a step, or expands the plan that it includes, and returns the keys that its dependants must wait for.
+func (x *expander) add(state *record.State, step Step, ancestors []*record.State) []string {
+	if id := state.Shown(FieldIncludes).AsRef(); id != (record.ID{}) {
+		if included := x.records.One(id); included != nil && InUse(included) {
+			step.Key += "/"
+			step.From = titleOf(included)
+			return x.expandPlan(included, step, ancestors)
+		}
+		x.findings = append(x.findings, missingPlanFinding(state))
+	}
+	x.steps = append(x.steps, step)
+	return []string{step.Key}
+}
+
+// finalSteps returns the keys of the steps that nothing waits for, and makes them restore the services that no step names.
+func finalSteps(steps []Step, services []record.ID) (last []string) {
+	awaited := map[string]bool{}
+	for i := range steps {
+		services = slices.DeleteFunc(services, func(id record.ID) bool { return slices.Contains(steps[i].Restores, id) })
+		for _, key := range steps[i].After {
+			awaited[key] = true
+		}
+	}
+	for i := range steps {
+		if !awaited[steps[i].Key] {
+			steps[i].Restores = append(steps[i].Restores, services...)
+			last = append(last, steps[i].Key)
+		}
+	}
+	return last
+}
+
+// readStep builds a step from its record. place is the including step, and ends maps earlier step records to the keys to wait for.
+func (x *expander) readStep(state *record.State, place *Step, ends map[record.ID][]string) Step {
+	step := Step{
+		Key: place.Key + state.ID.String(), Title: titleOf(state), From: place.From, Minutes: boundedMinutes(state.Shown(FieldMinutes)),
+		Role: cmp.Or(state.Shown(FieldRole).AsRef(), place.Role), Restores: state.Refs(FieldRestores), Answers: Answers(state), OnlyIf: slices.Clip(place.OnlyIf),
+	}
+	for _, id := range prerequisites(state) {
+		step.After = append(step.After, ends[id]...)
+	}
+	slices.Sort(step.After)
+	if step.After = slices.Compact(step.After); len(step.After) == 0 {
+		step.After = place.After
+	}
+	if decision := x.records.One(state.Shown(FieldDecision).AsRef()); decision != nil && !state.Archived {
+		condition := Condition{Decision: place.Key + decision.ID.String(), Answer: state.Shown(FieldAnswer).AsText()}
+		if slices.Contains(step.After, condition.Decision) && slices.Contains(Answers(decision), condition.Answer) {
+			step.OnlyIf = append(step.OnlyIf, condition)
+		} else {
+			x.findings = append(x.findings, missingAnswerFinding(state))
+		}
+	}
+	return step
+}
+
+func boundedMinutes(value record.Value) int {
+	return int(min(max(value.AsInteger(), 0), MaxStepMinutes))
+}
+
+// DecisionAnswers returns the possible answers of a decision step, or nil for another step.
+func Answers(step *record.State) (answers []string) {
+	for _, element := range step.Fields[FieldAnswers].Elements {
+		answers = append(answers, strings.Join(strings.Fields(element.Value.AsText()), " "))
+	}
+	return answers
+}
+
+// prerequisites returns the steps that a step waits for, including its decision. The list may contain the zero id.
+func prerequisites(step *record.State) []record.ID {
+	return append(step.Refs(FieldAfter), step.Shown(FieldDecision).AsRef())
+}
+
+// sortedSteps returns a plan's own steps in topological order, otherwise in order of creation. It includes archived steps that others
+// wait for.
+func (x *expander) sortedSteps(plan record.ID) (ordered []*record.State) {
+	placed := map[record.ID]bool{}
+	var visit func(state *record.State, path []*record.State)
+	visit = func(state *record.State, path []*record.State) {
+		if state == nil || placed[state.ID] || state.Shown(FieldPlan).AsRef() != plan {
+			return
+		}
+		if at := slices.IndexFunc(path, func(s *record.State) bool { return s.ID == state.ID }); at >= 0 {
+			x.findings = append(x.findings, stepCycleFinding(path[at:]))
+			return
+		}
+		for _, id := range prerequisites(state) {
+			visit(x.records.One(id), append(path, state))
+		}
+		placed[state.ID] = true
+		ordered = append(ordered, state)
+	}
+	for _, state := range x.records.Naming(KindStep, FieldPlan, plan) {
+		visit(state, nil)
+	}
+	return ordered
+}
+
+// RestoredServices returns the distinct services that the steps restore.
+func Services(steps []Step) (services []record.ID) {
+	for i := range steps {
+		for _, id := range steps[i].Restores {
+			if !slices.Contains(services, id) {
+				services = append(services, id)
+			}
+		}
+	}
+	return services
+}

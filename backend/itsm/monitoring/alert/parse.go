@@ -1,0 +1,100 @@
+package alert
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"maps"
+	"net/url"
+	"slices"
+	"strings"
+
+	"holdfast/backend/core/fault"
+)
+
+// Limits of one request. Longer titles and texts are truncated.
+const (
+	BytesMax      = 16 << 20
+	MaxSignals    = 20_000
+	maxTitleRunes = 200
+	maxTextRunes  = 4000
+)
+
+// Parse parses a JSON or form-encoded request from Alertmanager, Grafana, Uptime Kuma or Zabbix, or in the plain format. It detects the
+// format from the content. Errors have the code fault.Invalid.
+func Read(body []byte) ([]Signal, error) {
+	if len(body) > BytesMax {
+		return nil, invalidPayload(nil, "A call has at most 16 MB. Send fewer alerts at a time.")
+	}
+	signals, err := detectAndParse(bytes.TrimSpace(bytes.TrimPrefix(body, []byte("\ufeff"))))
+	if err != nil {
+		return nil, err
+	}
+	if len(signals) > MaxSignals {
+		return nil, invalidPayload(nil, "A call has at most 20,000 alerts. Send fewer at a time.")
+	}
+	for i := range signals {
+		s := &signals[i]
+		s.Title = cmp.Or(truncate(strings.Join(strings.Fields(s.Title), " "), maxTitleRunes), "Alert")
+		s.Host, s.Text = truncate(s.Host, maxTitleRunes), truncate(strings.TrimSpace(s.Text), maxTextRunes)
+	}
+	return signals, nil
+}
+
+func detectAndParse(body []byte) ([]Signal, error) {
+	fields := map[string]string{}
+	if !bytes.HasPrefix(body, []byte("{")) {
+		form, err := url.ParseQuery(string(body))
+		if err != nil {
+			return nil, invalidPayload(err, "This is neither a JSON object nor a form. Write % and ; in a form as %25 and %3B.")
+		}
+		for name := range form {
+			fields[strings.ToLower(name)] = form.Get(name)
+		}
+		return parsePlain(fields)
+	}
+	var members map[string]json.RawMessage
+	if err := json.Unmarshal(body, &members); err != nil {
+		return nil, invalidPayload(err, "This is no valid JSON: "+err.Error()+".")
+	}
+	switch {
+	case members["alerts"] != nil:
+		return parseAlertmanager(body)
+	case members["heartbeat"] != nil:
+		return parseKuma(body)
+	}
+	for name, raw := range members {
+		var text string
+		if json.Unmarshal(raw, &text) != nil {
+			text = string(raw)
+		}
+		fields[strings.ToLower(name)] = text
+	}
+	return parsePlain(fields)
+}
+
+func invalidPayload(err error, sentence string) error {
+	return &fault.Fault{Code: fault.Invalid, Op: "alert.Read", Sentence: sentence, Err: err}
+}
+
+// truncate shortens a text to at most limit runes, ending it with an ellipsis.
+func truncate(text string, limit int) string {
+	runes := []rune(text) // also replaces invalid UTF-8
+	if len(runes) > limit {
+		return string(runes[:limit-1]) + "…"
+	}
+	return string(runes)
+}
+
+// formatLabels returns one name=value line per label, sorted by name.
+func formatLabels(labels map[string]string) string {
+	var lines strings.Builder
+	for _, name := range slices.Sorted(maps.Keys(labels)) {
+		lines.WriteString(name + "=" + labels[name] + "\n")
+	}
+	return lines.String()
+}
+
+func joinParagraphs(texts ...string) string {
+	return strings.Join(slices.DeleteFunc(texts, func(text string) bool { return text == "" }), "\n\n")
+}
