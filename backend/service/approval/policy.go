@@ -2,12 +2,12 @@ package approval
 
 import "slices"
 
-// Asked are people of whom some have to agree, as a form names them: by what they are, not by who that is today.
+// GroupRule defines a group of approvers by function (owner, role, team), which is resolved to people when a round starts.
 type Asked struct {
 	File  string // the configuration file that defines it
 	Label string
-	Owner bool // of each service that the record names
-	// AssetOwner asks the owner of each asset that the record names, Colleagues everybody of the team that has it.
+	Owner bool // the owner of each service that the record names
+	// AssetOwner selects the owner of each asset that the record names. Colleagues selects the members of the record's team.
 	AssetOwner bool
 	Colleagues bool
 	Role       string   // everybody who has the role
@@ -15,11 +15,12 @@ type Asked struct {
 	People     []string // by their login, e-mail address or name
 	Quorum     Quorum
 	Advisory   bool
-	When       map[string][]string // asked only where each of these questions of the form has one of these answers
-	Over       int64               // asked only where the first year costs more than this, in the smallest unit of the form's currency; 0: whatever it costs
+	When       map[string][]string // applies only if each of these fields or form questions has one of the listed values
+	// applies only if the first-year cost exceeds this, in the smallest unit of the form's currency; 0 means any cost
+	Over int64
 }
 
-// Fits reports whether a group is asked about a record, of which value gives what a field says.
+// AppliesTo reports whether a record meets the When conditions. value returns the text of one of its fields.
 func (a *Asked) Fits(value func(field string) string) bool {
 	for field, wanted := range a.When {
 		if !slices.Contains(wanted, value(field)) {
@@ -29,8 +30,8 @@ func (a *Asked) Fits(value func(field string) string) bool {
 	return true
 }
 
-// Policy says who decides on what is asked for with a form.
+// Policy defines who must approve a record.
 type Policy struct {
 	Groups []Asked
-	Days   int // of 24 hours; from then on whoever may take the step by their role may decide alone. 0: never
+	Days   int // after this many 24-hour days, anybody whose role permits the transition may decide alone; 0 means never
 }

@@ -1,4 +1,5 @@
-// Package approval holds the rules by which several people decide on a record: who is asked, how many have to agree, and what their votes come to. It is pure.
+// Package approval holds the rules for approvals by several people: who is asked, the quorum of each group, how votes are tallied, and
+// how the seats of inactive approvers are reassigned. It does no I/O.
 package approval
 
 import (
@@ -8,16 +9,16 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// Quorum says how many of those who are asked have to agree. It is written as people write it: "any", "all", "2" or "50 %".
+// Quorum is how many members of a group must approve, written as "any", "all", "2" or "50 %".
 type Quorum string
 
-// The quorums that need no number.
+// Quorums without a number.
 const (
 	Any Quorum = "any"
 	All Quorum = "all"
 )
 
-// ParseQuorum reads a quorum. Empty: any one.
+// ParseQuorum parses and normalises a quorum. An empty text means Any.
 func ParseQuorum(text string) (Quorum, error) {
 	text = strings.ToLower(strings.TrimSpace(text))
 	switch Quorum(text) {
@@ -26,20 +27,20 @@ func ParseQuorum(text string) (Quorum, error) {
 	case All:
 		return All, nil
 	}
-	figure, share := strings.CutSuffix(text, "%")
-	number, err := strconv.Atoi(strings.TrimSpace(figure))
-	if err != nil || number < 1 || share && number > 100 {
+	digits, isPercent := strings.CutSuffix(text, "%")
+	number, err := strconv.Atoi(strings.TrimSpace(digits))
+	if err != nil || number < 1 || isPercent && number > 100 {
 		return "", fault.Newf(
 			fault.Invalid, "approval.ParseQuorum", "%q does not say how many have to agree. Write any, all, a number such as 2, or a share such as 50 %%.", text,
 		)
 	}
-	if share {
+	if isPercent {
 		return Quorum(strconv.Itoa(number) + " %"), nil
 	}
 	return Quorum(strconv.Itoa(number)), nil
 }
 
-// Needed gives how many of n have to agree, in whole numbers. Where fewer are there than a quorum names, it takes all of them.
+// Needed returns how many of n members must approve, rounding a percentage up. It is never more than n.
 func (q Quorum) Needed(n int) int {
 	switch q {
 	case Any, "":
@@ -47,12 +48,12 @@ func (q Quorum) Needed(n int) int {
 	case All:
 		return n
 	}
-	figure, share := strings.CutSuffix(string(q), " %")
-	number, err := strconv.Atoi(figure)
+	digits, isPercent := strings.CutSuffix(string(q), " %")
+	number, err := strconv.Atoi(digits)
 	if err != nil {
 		return n
 	}
-	if share {
+	if isPercent {
 		return (n*number + 99) / 100
 	}
 	return min(number, n)

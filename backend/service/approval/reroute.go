@@ -10,25 +10,25 @@ import (
 // Substitutes tells Reroute who has left and who can decide instead.
 type Substitutes struct {
 	Inactive func(person record.ID) bool
-	// For gives the active people who may take over a person's seat in a group, best first.
+	// For returns the active people who may take over a person's seat in a group, best first.
 	For func(group *Group, person record.ID) []record.ID
-	// Fallback gives the active people whose role may approve the record.
+	// Fallback returns the active people whose role may approve the record.
 	Fallback func() []record.ID
 }
 
-// Reroute gives a round's groups with the open seats of inactive people filled by others, and reports whether there were such seats.
-// Votes already given keep their seats. A group needs as many approvals as before, unless nobody is left who could give them. No groups
-// remain when nobody is left to decide.
+// Reroute returns a round's groups with the pending seats of inactive people filled by others, and reports whether there were such
+// seats. Votes already cast keep their seats. A group needs as many approvals as before, unless nobody is left who could give them. No
+// groups remain if nobody is left to decide.
 func Reroute(round *Round, result *Result, s Substitutes) (groups []Group, changed bool) {
 	open := result.Open()
 	vacant := func(seat record.ID) bool { return slices.Contains(open, seat) && s.Inactive(seat) }
 	for i := range result.Groups {
-		standing := &result.Groups[i]
-		if standing.Outcome != Waiting || !slices.ContainsFunc(standing.Seats, vacant) {
-			groups = append(groups, standing.Group)
+		status := &result.Groups[i]
+		if status.Outcome != Waiting || !slices.ContainsFunc(status.Seats, vacant) {
+			groups = append(groups, status.Group)
 			continue
 		}
-		groups, changed = append(groups, refill(round, standing, vacant, s)...), true
+		groups, changed = append(groups, refill(round, status, vacant, s)...), true
 	}
 	if changed && !CanDecide(groups) {
 		return nil, true
@@ -41,26 +41,26 @@ func CanDecide(groups []Group) bool {
 	return slices.ContainsFunc(groups, func(group Group) bool { return !group.Advisory })
 }
 
-// refill gives what becomes of a group with vacant seats. Approvals that its remaining people cannot give are asked of the fallback in a
-// separate group, so that the fallback cannot outvote them.
-func refill(round *Round, standing *Standing, vacant func(record.ID) bool, s Substitutes) []Group {
-	group := standing.Group
+// refill returns the groups that replace a group with vacant seats. Approvals that its remaining people cannot give are requested from
+// the fallback in a separate group, so that the fallback cannot outvote them.
+func refill(round *Round, status *GroupResult, vacant func(record.ID) bool, s Substitutes) []Group {
+	group := status.Group
 	group.Seats = slices.DeleteFunc(slices.Clone(group.Seats), vacant)
 	unseated := func(candidates []record.ID) []record.ID {
 		return slices.DeleteFunc(round.Seats(candidates), func(person record.ID) bool { return slices.Contains(group.Seats, person) })
 	}
-	for _, seat := range standing.Seats {
+	for _, seat := range status.Seats {
 		if !vacant(seat) {
 			continue
 		}
-		if candidates := unseated(s.For(&standing.Group, seat)); len(candidates) > 0 {
+		if candidates := unseated(s.For(&status.Group, seat)); len(candidates) > 0 {
 			group.Seats = append(group.Seats, candidates[0])
 		}
 	}
-	possible := min(len(group.Seats)-standing.No, standing.Needed)
+	possible := min(len(group.Seats)-status.No, status.Needed)
 	group.Quorum = atLeast(max(possible, 1))
 	var added []Group
-	if missing := standing.Needed - possible; missing > 0 && !group.Advisory {
+	if missing := status.Needed - possible; missing > 0 && !group.Advisory {
 		if seats := unseated(s.Fallback()); len(seats) > 0 {
 			added = []Group{{Label: group.Label, Quorum: atLeast(missing), Seats: seats}}
 		}
@@ -73,18 +73,18 @@ func refill(round *Round, standing *Standing, vacant func(record.ID) bool, s Sub
 
 func atLeast(n int) Quorum { return Quorum(strconv.Itoa(n)) }
 
-// Amended gives the round that continues r with other groups. The votes given in r still count.
+// Amended returns the round that continues r with other groups. The votes cast in r still count.
 func (r *Round) Amended(id record.ID, groups []Group) Round {
 	amended := *r
 	amended.ID, amended.Turn, amended.Groups, amended.Continues = id, r.Turn+1, groups, append(slices.Clip(r.Continues), r.ID)
 	return amended
 }
 
-// Counts reports whether the votes given in the round with this id count in r.
+// CountsVotesOf reports whether the votes cast in the round with this id count in r.
 func (r *Round) Counts(id record.ID) bool { return id == r.ID || slices.Contains(r.Continues, id) }
 
-// Reassigned gives a round's groups with one person's seats given to another. It reports false if the other person already sits in one of
-// those groups, where one vote would count twice.
+// Reassigned returns a round's groups with one person's seats given to another. It returns false if the other person already sits in
+// one of those groups, where one vote would count twice.
 func (r *Round) Reassigned(from, to record.ID) ([]Group, bool) {
 	groups := slices.Clone(r.Groups)
 	for i := range groups {
@@ -101,8 +101,8 @@ func (r *Round) Reassigned(from, to record.ID) ([]Group, bool) {
 	return groups, true
 }
 
-// Reassignment gives the first seat that differs between r and the round that follows it, or zero ids if none does. For a seat in an added
-// group, from is zero.
+// Reassignment returns the first seat that differs between r and the round that follows it, or zero ids if none does. For a seat in an
+// added group, from is zero.
 func (r *Round) Reassignment(next *Round) (from, to record.ID) {
 	if added := len(r.Groups); added < len(next.Groups) && len(next.Groups[added].Seats) > 0 {
 		return record.ID{}, next.Groups[added].Seats[0]

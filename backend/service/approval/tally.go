@@ -8,49 +8,49 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Group are people of whom some have to agree.
+// Group is a set of approvers with a quorum. Each approver has one seat.
 type Group struct {
 	Label    string
 	Quorum   Quorum
-	Advisory bool // it is asked for its opinion; the others decide
+	Advisory bool // the group gives an opinion but does not decide
 	Seats    []record.ID
 }
 
-// Round is one time of asking. What is judged and changes is asked for anew, in a new round.
+// Round is one request for approval. Editing a field that the approval covers starts a new round.
 type Round struct {
 	ID        record.ID
-	Turn      int64       // counts the rounds of a record
-	Until     clock.Stamp // from then on others may decide in their place; zero: never
-	Requester record.ID   // whom it is for: nobody approves their own
-	Filer     record.ID   // who asked for it in their name, and has no vote either; zero: they did so themselves
+	Turn      int64       // the round's sequence number within its record
+	Until     clock.Stamp // from this time others may decide in place of the approvers; zero means never
+	Requester record.ID   // the person whom the request is for, who may not approve it
+	Filer     record.ID   // the person who filed it on the requester's behalf, who may not approve it either; zero if there is none
 	Groups    []Group
 	Continues []record.ID // earlier rounds whose votes still count, because only the approvers changed
 }
 
-// Vote is what somebody said.
+// Vote is one approval or rejection.
 type Vote struct {
 	Round   record.ID
-	Seat    record.ID // whose voice it is
-	By      record.ID // who gave it: the same person, or whoever stands in for them
+	Seat    record.ID // the approver for whom it counts
+	By      record.ID // who cast it: the approver or a deputy
 	Yes     bool
 	Reason  string
-	At      clock.Stamp // when it was given, wherever that was
-	Meeting record.ID   // in which it was given; zero: in none
-	Tie     string      // the order of votes of one instant
+	At      clock.Stamp // when it was cast, on whichever device
+	Meeting record.ID   // the meeting in which it was cast, or zero
+	Tie     string      // orders votes that have the same time
 }
 
-// Outcome is what votes come to.
+// Outcome is the result of the votes of a round or group.
 type Outcome string
 
-// The outcomes.
+// Outcomes.
 const (
 	Waiting  Outcome = "waiting"
 	Approved Outcome = "approved"
 	Refused  Outcome = "refused"
 )
 
-// Standing is how it stands with one group.
-type Standing struct {
+// GroupResult is the tally of one group.
+type GroupResult struct {
 	Group
 	Needed  int
 	Yes     int
@@ -58,28 +58,29 @@ type Standing struct {
 	Outcome Outcome
 }
 
-// Result is how a round stands.
+// Result is the tally of a round.
 type Result struct {
 	Outcome Outcome
-	At      clock.Stamp // of the vote that decided; zero while it waits
-	Groups  []Standing
-	Counted []Vote // one for each seat that has spoken
-	Late    []Vote // given after the round was decided: they are kept, and count for nothing
+	At      clock.Stamp // the time of the deciding vote; zero while undecided
+	Groups  []GroupResult
+	Counted []Vote // one for each seat that has voted
+	Late    []Vote // cast after the round was decided; kept but not counted
 }
 
-// Tally counts the votes of a round by the time at which each was given, whenever it arrived. Those of other rounds are no matter.
+// Tally counts the votes of a round in the order in which they were cast, regardless of when they arrived. It ignores votes of
+// unrelated rounds, of people without a seat, and on one's own request.
 func Tally(round *Round, votes []Vote) Result {
 	votes = slices.DeleteFunc(slices.Clone(votes), func(v Vote) bool {
 		return !round.Counts(v.Round) || round.Own(v.By) || round.Own(v.Seat) || !round.Asks(v.Seat)
 	})
 	slices.SortFunc(votes, func(a, b Vote) int { return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.Tie, b.Tie)) })
-	result := count(round, nil)
+	result := evaluate(round, nil)
 	for _, vote := range votes {
 		if result.Outcome != Waiting {
 			result.Late = append(result.Late, vote)
 			continue
 		}
-		result = count(round, with(result.Counted, vote))
+		result = evaluate(round, withVote(result.Counted, vote))
 		if result.Outcome != Waiting {
 			result.At = vote.At
 		}
@@ -87,8 +88,8 @@ func Tally(round *Round, votes []Vote) Result {
 	return result
 }
 
-// with puts a vote in the place of an earlier one of the same seat. Whoever stands in for somebody is not heard after them.
-func with(counted []Vote, vote Vote) []Vote {
+// withVote adds a vote, replacing an earlier one for the same seat. A deputy's vote never replaces the approver's own.
+func withVote(counted []Vote, vote Vote) []Vote {
 	at := slices.IndexFunc(counted, func(v Vote) bool { return v.Seat == vote.Seat })
 	if at < 0 {
 		return append(slices.Clip(counted), vote)
@@ -101,33 +102,35 @@ func with(counted []Vote, vote Vote) []Vote {
 	return counted
 }
 
-func count(round *Round, counted []Vote) Result {
+// evaluate computes each group's outcome from the counted votes. A round is approved when all binding groups approve, and refused as
+// soon as one cannot reach its quorum.
+func evaluate(round *Round, counted []Vote) Result {
 	result := Result{Counted: counted}
 	var binding []Outcome
 	for _, group := range round.Groups {
-		standing := Standing{Group: group, Needed: group.Quorum.Needed(len(group.Seats))}
+		status := GroupResult{Group: group, Needed: group.Quorum.Needed(len(group.Seats))}
 		for _, vote := range counted {
 			switch {
 			case !slices.Contains(group.Seats, vote.Seat):
 			case vote.Yes:
-				standing.Yes++
+				status.Yes++
 			default:
-				standing.No++
+				status.No++
 			}
 		}
-		waiting := len(group.Seats) - standing.Yes - standing.No
+		waiting := len(group.Seats) - status.Yes - status.No
 		switch {
-		case standing.Yes >= standing.Needed:
-			standing.Outcome = Approved
-		case standing.Yes+waiting < standing.Needed:
-			standing.Outcome = Refused
+		case status.Yes >= status.Needed:
+			status.Outcome = Approved
+		case status.Yes+waiting < status.Needed:
+			status.Outcome = Refused
 		default:
-			standing.Outcome = Waiting
+			status.Outcome = Waiting
 		}
 		if !group.Advisory {
-			binding = append(binding, standing.Outcome)
+			binding = append(binding, status.Outcome)
 		}
-		result.Groups = append(result.Groups, standing)
+		result.Groups = append(result.Groups, status)
 	}
 	switch {
 	case slices.Contains(binding, Refused):
@@ -140,17 +143,17 @@ func count(round *Round, counted []Vote) Result {
 	return result
 }
 
-// Own reports whether what is decided on is a person's own wish: it is for them, or they asked for it in somebody's name.
+// IsOwnRequest reports whether a person is the requester or filed the request on the requester's behalf.
 func (r *Round) Own(person record.ID) bool {
 	return person != (record.ID{}) && (person == r.Requester || person == r.Filer)
 }
 
-// Asks reports whether a person has a voice in the round.
+// HasSeat reports whether a person has a seat in the round.
 func (r *Round) Asks(person record.ID) bool {
 	return slices.ContainsFunc(r.Groups, func(g Group) bool { return slices.Contains(g.Seats, person) })
 }
 
-// Open gives those whose votes a round still waits for: nobody once it is decided.
+// PendingSeats returns the approvers whose votes are still awaited, or nil once the round is decided.
 func (r *Result) Open() []record.ID {
 	var open []record.ID
 	if r.Outcome != Waiting {
@@ -161,8 +164,8 @@ func (r *Result) Open() []record.ID {
 			continue
 		}
 		for _, seat := range group.Seats {
-			spoken := slices.ContainsFunc(r.Counted, func(v Vote) bool { return v.Seat == seat })
-			if !spoken && !slices.Contains(open, seat) {
+			voted := slices.ContainsFunc(r.Counted, func(v Vote) bool { return v.Seat == seat })
+			if !voted && !slices.Contains(open, seat) {
 				open = append(open, seat)
 			}
 		}
@@ -170,7 +173,7 @@ func (r *Result) Open() []record.ID {
 	return open
 }
 
-// Seats gives those who are asked of all who could be: each once, and nobody about their own.
+// EligibleApprovers returns the distinct people from a list who may vote, which excludes the requester and the filer.
 func (r *Round) Seats(people []record.ID) []record.ID {
 	var seats []record.ID
 	for _, person := range people {

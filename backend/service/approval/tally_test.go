@@ -13,7 +13,7 @@ import (
 
 func person(i int) record.ID { return record.ID{15: byte(i + 1)} }
 
-func asking(n int, quorum approval.Quorum) *approval.Round {
+func newRound(n int, quorum approval.Quorum) *approval.Round {
 	group := approval.Group{Quorum: quorum}
 	for i := range n {
 		group.Seats = append(group.Seats, person(i))
@@ -21,8 +21,8 @@ func asking(n int, quorum approval.Quorum) *approval.Round {
 	return &approval.Round{ID: uuid.Max, Requester: person(200), Groups: []approval.Group{group}}
 }
 
-// said gives one vote a minute, from the first person on: y is a yes, n a no.
-func said(round *approval.Round, votes string) []approval.Vote {
+// castVotes returns one vote per minute, starting with the first person. y approves and n rejects.
+func castVotes(round *approval.Round, votes string) []approval.Vote {
 	var all []approval.Vote
 	for i, word := range votes {
 		all = append(all, approval.Vote{Round: round.ID, Seat: person(i), By: person(i), Yes: word == 'y', At: clock.Stamp(1000 + i)})
@@ -73,8 +73,8 @@ func TestWhatVotesComeTo(t *testing.T) {
 		{"any one, and all refuse", 3, approval.Any, "nnn", approval.Refused, 0},
 		{"two, and too few are left", 3, "2", "nn", approval.Refused, 0},
 	} {
-		round := asking(c.n, c.quorum)
-		result := approval.Tally(round, said(round, c.votes))
+		round := newRound(c.n, c.quorum)
+		result := approval.Tally(round, castVotes(round, c.votes))
 		if result.Outcome != c.want || len(result.Open()) != c.open {
 			t.Errorf("%s: %s, %d still asked, want %s, %d", c.name, result.Outcome, len(result.Open()), c.want, c.open)
 		}
@@ -82,13 +82,13 @@ func TestWhatVotesComeTo(t *testing.T) {
 }
 
 func TestAVoteCountsByItsOwnTime(t *testing.T) {
-	round := asking(3, "2")
-	votes := said(round, "yy")
+	round := newRound(3, "2")
+	votes := castVotes(round, "yy")
 	late := approval.Vote{Round: round.ID, Seat: person(2), By: person(2), At: 2000}
 	if result := approval.Tally(round, append(votes, late)); result.Outcome != approval.Approved || len(result.Late) != 1 {
 		t.Errorf("a vote after the end makes it %s, with %d late", result.Outcome, len(result.Late))
 	}
-	late.At = 900 // given without a network before the others, and brought later
+	late.At = 900 // cast offline before the others, and synced later
 	result := approval.Tally(round, append(votes, late))
 	if result.Outcome != approval.Approved || len(result.Late) != 0 || len(result.Counted) != 3 {
 		t.Errorf("a vote before the end makes it %s, with %d late, %d counted", result.Outcome, len(result.Late), len(result.Counted))
@@ -96,7 +96,7 @@ func TestAVoteCountsByItsOwnTime(t *testing.T) {
 }
 
 func TestVotesThatDoNotCount(t *testing.T) {
-	round := asking(2, approval.Any)
+	round := newRound(2, approval.Any)
 	for name, vote := range map[string]approval.Vote{
 		"of a former round":      {Round: uuid.Nil, Seat: person(0), By: person(0), Yes: true},
 		"of whoever asked":       {Round: round.ID, Seat: person(0), By: round.Requester, Yes: true},
@@ -110,7 +110,7 @@ func TestVotesThatDoNotCount(t *testing.T) {
 }
 
 func TestADeputySpeaksUntilThePersonDoes(t *testing.T) {
-	round := asking(2, approval.All)
+	round := newRound(2, approval.All)
 	deputy := approval.Vote{Round: round.ID, Seat: person(0), By: person(9), Yes: true, At: 5}
 	own := approval.Vote{Round: round.ID, Seat: person(0), By: person(0), Yes: false, At: 4}
 	if result := approval.Tally(round, []approval.Vote{deputy}); result.Groups[0].Yes != 1 {
@@ -122,7 +122,7 @@ func TestADeputySpeaksUntilThePersonDoes(t *testing.T) {
 }
 
 func TestEachGroupThatBindsHasToAgree(t *testing.T) {
-	round := asking(2, approval.Any)
+	round := newRound(2, approval.Any)
 	round.Groups = append(round.Groups,
 		approval.Group{Quorum: approval.Any, Seats: []record.ID{person(5)}},
 		approval.Group{Quorum: approval.Any, Advisory: true, Seats: []record.ID{person(6)}})
@@ -137,11 +137,11 @@ func TestEachGroupThatBindsHasToAgree(t *testing.T) {
 	}
 }
 
-// Votes of people apart come in any order, and come to the same.
+// Votes that were cast offline may arrive in any order with the same result.
 func TestTheOrderOfArrivalIsNoMatter(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		quorum := rapid.SampledFrom([]approval.Quorum{approval.Any, approval.All, "2", "50 %", "67 %"}).Draw(t, "quorum")
-		round := asking(rapid.IntRange(1, 7).Draw(t, "n"), quorum)
+		round := newRound(rapid.IntRange(1, 7).Draw(t, "n"), quorum)
 		var votes []approval.Vote
 		for i := range round.Groups[0].Seats {
 			if rapid.Bool().Draw(t, "votes") {

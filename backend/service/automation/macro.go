@@ -2,22 +2,23 @@ package automation
 
 import "slices"
 
-// Me is the word for whoever uses a macro, where a field names a person.
+// Me stands for the user of a macro in a field that names a person.
 const Me = "me"
 
-// Macro is something that people do often to records: what a rule can do, by one key.
+// Macro is an action that a person applies to a record with one key press. It can do whatever a rule can.
 type Macro struct {
 	Key   string // the name of its file
 	Label string
 	Kinds []string
-	Digit int // by which people choose it; 0: the next one that is free
+	Digit int // the shortcut key; 0 means the next free one
 	Do    Action
 }
 
-// DigitMax is the last key by which a macro can be chosen.
+// MaxDigit is the highest shortcut key of a macro.
 const DigitMax = 9
 
-// Offered gives the macros for records of one of the kinds, those with a digit first and in its order. Each of the first nine has one then.
+// MacrosFor returns the macros that apply to any of the kinds, sorted by digit. It assigns the free digits to macros that have none or
+// a duplicate, until they run out.
 func Offered(all []Macro, kinds []string) []Macro {
 	var offered []Macro
 	taken := map[int]bool{}
@@ -40,12 +41,12 @@ func Offered(all []Macro, kinds []string) []Macro {
 			free++
 		}
 	}
-	slices.SortStableFunc(offered, func(a, b Macro) int { return place(a) - place(b) })
+	slices.SortStableFunc(offered, func(a, b Macro) int { return sortKey(a) - sortKey(b) })
 	return offered
 }
 
-// place is where a macro stands among others: those without a digit come last.
-func place(m Macro) int {
+// sortKey orders macros by digit, with those that have none last.
+func sortKey(m Macro) int {
 	if m.Digit == 0 {
 		return DigitMax + 1
 	}

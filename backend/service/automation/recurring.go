@@ -16,79 +16,80 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// Shift says what becomes of a day on which the calendar is closed.
+// Shift defines what happens to an occurrence that falls on a closed day.
 type Shift string
 
-// What becomes of it.
+// Shift modes.
 const (
 	ShiftAfter  Shift = "next open day"
 	ShiftBefore Shift = "open day before"
 	ShiftSkip   Shift = "left out"
 )
 
-// Shifts gives all of them as they stand in files.
+// Shifts returns all shift modes as written in configuration files.
 func Shifts() []string { return []string{string(ShiftAfter), string(ShiftBefore), string(ShiftSkip)} }
 
 var periods = map[string]rrule.Frequency{"day": rrule.DAILY, "week": rrule.WEEKLY, "month": rrule.MONTHLY, "year": rrule.YEARLY}
 
-// Periods gives what a recurring record can come every one of, as files write it.
+// Periods returns the recurrence periods as written in configuration files.
 func Periods() []string { return []string{"day", "week", "month", "year"} }
 
-// Recurring is a record that is made again and again.
+// Recurring is the template of a record that is created on a schedule.
 type Recurring struct {
 	File   string // the configuration file that defines it
 	Key    string // the name of its file
 	Label  string
 	Kind   string
-	Sites  []string // codes; empty: each site
+	Sites  []string // site codes; empty means every site
 	Fields map[string]string
 	Tags   []string
-	Plan   Plan
+	Plan   Schedule
 }
 
-// Plan says on which days something comes back.
-type Plan struct {
-	days     *rrule.RRule // in UTC, as days without a zone
-	seconds  int          // of the local day
+// Schedule computes the occurrences of a recurrence on a business calendar.
+type Schedule struct {
+	days     *rrule.RRule // in UTC, standing for dates without a zone
+	seconds  int          // the local time of day
 	calendar *sla.Calendar
 	shift    Shift
 }
 
-// Repetition is a plan as people write it.
+// Recurrence is a schedule as written in the configuration.
 type Repetition struct {
 	Every    string   // one of Periods
-	Interval int      // every how many; 0: 1
-	Days     []string // of a week: monday; of a month: 15, last, first monday, last friday; of a year: 12-24
-	From     sla.Date // the first day that counts; intervals are counted from there
-	Seconds  int      // of the local day
+	Interval int      // every n-th period; 0 means 1
+	Days     []string // weekly: monday; monthly: 15, last, first monday, last friday; yearly: 12-24
+	From     sla.Date // the first day, from which intervals are counted
+	Seconds  int      // the local time of day
 	Closed   Shift
 }
 
-// begun is the first day that counts where a plan names none. It is a Monday, so that every other week means the same everywhere.
-var begun = sla.Date{Year: 2024, Month: time.January, Day: 1}
+// defaultStart is the first day of a recurrence that names none. It is a Monday, so that "every other week" means the same everywhere.
+var defaultStart = sla.Date{Year: 2024, Month: time.January, Day: 1}
 
-// NewPlan reads a repetition. Its days and times are those of the calendar. The error is a sentence for whoever wrote it.
-func NewPlan(r Repetition, calendar *sla.Calendar) (Plan, error) {
+// NewSchedule builds the schedule of a recurrence, using the calendar's days and time zone. Errors are worded for the author of the
+// configuration.
+func NewPlan(r Repetition, calendar *sla.Calendar) (Schedule, error) {
 	const op = "automation.NewPlan"
 	from := r.From
 	if from == (sla.Date{}) {
-		from = begun
+		from = defaultStart
 	}
 	frequency, known := periods[r.Every]
 	if !known {
-		return Plan{}, fault.Newf(fault.Invalid, op, "Something can come every %s, not every %q.", strings.Join(Periods(), ", "), r.Every)
+		return Schedule{}, fault.Newf(fault.Invalid, op, "Something can come every %s, not every %q.", strings.Join(Periods(), ", "), r.Every)
 	}
 	options := rrule.ROption{Freq: frequency, Interval: max(r.Interval, 1), Dtstart: midnight(from)}
 	for _, day := range r.Days {
 		if err := addDay(&options, r.Every, day); err != nil {
-			return Plan{}, err
+			return Schedule{}, err
 		}
 	}
 	days, err := rrule.NewRRule(options)
 	if err != nil {
-		return Plan{}, fault.Wrap(err, fault.Invalid, op, "These days cannot be reckoned.")
+		return Schedule{}, fault.Wrap(err, fault.Invalid, op, "These days cannot be reckoned.")
 	}
-	return Plan{days: days, seconds: r.Seconds, calendar: calendar, shift: r.Closed}, nil
+	return Schedule{days: days, seconds: r.Seconds, calendar: calendar, shift: r.Closed}, nil
 }
 
 func midnight(d sla.Date) time.Time { return time.Date(d.Year, d.Month, d.Day, 0, 0, 0, 0, time.UTC) }
@@ -97,14 +98,14 @@ var weekdays = map[string]rrule.Weekday{
 	"monday": rrule.MO, "tuesday": rrule.TU, "wednesday": rrule.WE, "thursday": rrule.TH, "friday": rrule.FR, "saturday": rrule.SA, "sunday": rrule.SU,
 }
 
-var places = map[string]int{"first": 1, "second": 2, "third": 3, "fourth": 4, "last": -1}
+var ordinals = map[string]int{"first": 1, "second": 2, "third": 3, "fourth": 4, "last": -1}
 
 var yearDay = regexp.MustCompile(`^(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])$`)
 
-// addDay adds one of the days of a period.
+// addDay parses one entry of Recurrence.Days into the rule options.
 func addDay(o *rrule.ROption, every, day string) error {
 	weekday, isWeekday := weekdays[day]
-	place, ofMonth, _ := strings.Cut(day, " ")
+	ordinal, ofMonth, _ := strings.Cut(day, " ")
 	placed, namesWeekday := weekdays[ofMonth]
 	number, err := strconv.Atoi(day)
 	switch {
@@ -114,8 +115,8 @@ func addDay(o *rrule.ROption, every, day string) error {
 		o.Bymonthday = append(o.Bymonthday, number)
 	case every == "month" && day == "last":
 		o.Bymonthday = append(o.Bymonthday, -1)
-	case every == "month" && places[place] != 0 && namesWeekday:
-		o.Byweekday = append(o.Byweekday, placed.Nth(places[place]))
+	case every == "month" && ordinals[ordinal] != 0 && namesWeekday:
+		o.Byweekday = append(o.Byweekday, placed.Nth(ordinals[ordinal]))
 	case every == "year" && yearDay.MatchString(day) && len(o.Bymonth) == 0:
 		month, _ := strconv.Atoi(day[:2])
 		date, _ := strconv.Atoi(day[3:])
@@ -130,17 +131,17 @@ var dayExamples = map[string]string{
 	"day": "Leave days out, or say every: week.", "week": "Such as monday.", "month": "Such as 15, last, first monday or last friday.", "year": "One such as 12-24.",
 }
 
-// shiftMax is how many days a closed one can move: beyond that the calendar never opens.
-const shiftMax = 60
+// maxShiftDays is how far an occurrence on a closed day can move before it is dropped.
+const maxShiftDays = 60
 
-// Last gives when something came back last, up to an instant; zero: not in the 60 days before. A day may be closed, and its record comes on another one then;
-// several on one day are one.
-func (p *Plan) Last(now time.Time) time.Time {
+// Last returns the latest occurrence up to now, or zero if there was none in the last 60 days. Occurrences on closed days are shifted,
+// and several on one day count as one.
+func (p *Schedule) Last(now time.Time) time.Time {
 	today := sla.DateOf(now.In(p.calendar.Zone()))
 	var last time.Time
-	for _, day := range p.days.Between(midnight(today.Add(-shiftMax)), midnight(today.Add(shiftMax)), true) {
-		date, comes := p.open(sla.DateOf(day))
-		if !comes {
+	for _, day := range p.days.Between(midnight(today.Add(-maxShiftDays)), midnight(today.Add(maxShiftDays)), true) {
+		date, occurs := p.shiftToOpenDay(sla.DateOf(day))
+		if !occurs {
 			continue
 		}
 		if at := p.calendar.At(date, p.seconds); !at.After(now) && at.After(last) {
@@ -150,22 +151,22 @@ func (p *Plan) Last(now time.Time) time.Time {
 	return last
 }
 
-// nextDays is how far ahead Next looks: what comes once a year is in it.
-const nextDays = 800
+// lookaheadDays is how far ahead Next looks. It covers yearly recurrences.
+const lookaheadDays = 800
 
-// Next gives the next times at which something comes back, at most count.
-func (p *Plan) Next(now time.Time, count int) []time.Time {
-	next := p.Between(now, now.AddDate(0, 0, nextDays))
+// Next returns up to count upcoming occurrences.
+func (p *Schedule) Next(now time.Time, count int) []time.Time {
+	next := p.Between(now, now.AddDate(0, 0, lookaheadDays))
 	return next[:min(len(next), count)]
 }
 
-// Between gives the times after one instant and before another at which something comes back, in order and in the calendar's zone.
-func (p *Plan) Between(from, to time.Time) []time.Time {
+// Between returns the occurrences strictly between from and to, in order and in the calendar's zone.
+func (p *Schedule) Between(from, to time.Time) []time.Time {
 	first, last := sla.DateOf(from.In(p.calendar.Zone())), sla.DateOf(to.In(p.calendar.Zone()))
 	var next []time.Time
-	for _, day := range p.days.Between(midnight(first.Add(-shiftMax)), midnight(last.Add(shiftMax)), true) {
-		date, comes := p.open(sla.DateOf(day))
-		if !comes {
+	for _, day := range p.days.Between(midnight(first.Add(-maxShiftDays)), midnight(last.Add(maxShiftDays)), true) {
+		date, occurs := p.shiftToOpenDay(sla.DateOf(day))
+		if !occurs {
 			continue
 		}
 		if at := p.calendar.At(date, p.seconds); at.After(from) && at.Before(to) {
@@ -176,10 +177,10 @@ func (p *Plan) Between(from, to time.Time) []time.Time {
 	return slices.CompactFunc(next, time.Time.Equal)
 }
 
-// open gives the day on which something comes whose own day may be closed; false: it does not.
-func (p *Plan) open(d sla.Date) (sla.Date, bool) {
+// shiftToOpenDay returns the day on which an occurrence takes place if its own day may be closed. It returns false if it is skipped.
+func (p *Schedule) shiftToOpenDay(d sla.Date) (sla.Date, bool) {
 	step := map[Shift]int{ShiftAfter: 1, ShiftBefore: -1}[p.shift]
-	for range shiftMax {
+	for range maxShiftDays {
 		if p.calendar.OpensOn(d) {
 			return d, true
 		}
@@ -191,7 +192,7 @@ func (p *Plan) open(d sla.Date) (sla.Date, bool) {
 	return d, false
 }
 
-// Record gives the id of the record that comes at a site on a day: whoever makes it makes the same one.
+// RecordID returns the id of the record for a site and day. It is deterministic, so every device creates the same record.
 func (r *Recurring) Record(site string, at time.Time) record.ID {
 	day := sla.DateOf(at.In(r.Plan.calendar.Zone()))
 	return uuid.NewSHA1(uuid.NameSpaceOID, []byte(strings.Join([]string{"holdfast recurring", site, r.Key, day.String()}, "\x00")))

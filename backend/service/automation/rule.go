@@ -1,5 +1,5 @@
-// Package automation holds what Holdfast does by itself for an organisation: rules of an event, conditions and an action, and the notes on a record that say
-// which of them ran. It is pure.
+// Package automation defines automation rules (an event, conditions and an action), macros and recurring records, and the log on a
+// record of which rules ran. It only evaluates them and does no I/O.
 package automation
 
 import (
@@ -11,69 +11,70 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// Event is what a rule waits for.
+// Event is the trigger of a rule.
 type Event string
 
-// The events.
+// Triggers.
 const (
 	Created  Event = "created"
-	Changed  Event = "changed"  // so that the conditions hold, which they may not have done before
-	Answered Event = "answered" // whoever asked for it wrote
-	Replied  Event = "replied"  // somebody wrote to them
-	Quiet    Event = "quiet"    // no person has touched it for a time
+	Changed  Event = "changed"  // a field that the conditions name was edited
+	Answered Event = "answered" // the requester wrote a reply
+	Replied  Event = "replied"  // somebody else replied to the requester
+	Quiet    Event = "quiet"    // no person has edited the record for a while
 )
 
-// Events gives all events as they stand in files.
+// Events returns all triggers as written in configuration files.
 func Events() []string {
 	return []string{string(Created), string(Changed), string(Answered), string(Replied), string(Quiet)}
 }
 
-// Nothing is the value that a condition names for a field that is empty.
+// EmptyValue is the value by which a condition matches an empty field.
 const Nothing = "none"
 
-// Rule is something that Holdfast does by itself.
+// Rule is an automation rule.
 type Rule struct {
 	Key   string // the name of its file
 	Label string
 	Kinds []string
 	On    []Event
-	// After is how long nobody has touched the record when Quiet comes about, in the open time of Calendar; nil: open all the time.
+	// After is the period of inactivity that triggers Quiet, in the open time of Calendar. A nil Calendar is always open.
 	After    sla.Target
 	Calendar *sla.Calendar
-	If       []record.Condition // all hold
-	Unless   []record.Condition // none holds
+	If       []record.Condition // all must match
+	Unless   []record.Condition // none may match
 	Do       Action
 }
 
-// Action is what a rule changes and says.
+// Action is what a rule or macro does to a record.
 type Action struct {
-	File   string            // of the rule or macro in the configuration
-	Status string            // the state to go to, by whatever steps lead there
-	Fields map[string]string // by their names: keys of choices, names of people and teams, texts
+	File   string            // the configuration file that defines the rule or macro
+	Status string            // the target state, reached through whichever transitions lead there
+	Fields map[string]string // values by field name: keys of choices, names of people and teams, or texts
 	Tags   []string
-	Reply  string // to whoever asked
-	Note   string // to colleagues
+	Reply  string // a public reply to the requester
+	Note   string // an internal note
 }
 
-// Moment is one change of a record, or a time without any, as rules look at it.
+// Moment is what rules are evaluated against: one edit of a record, or a period of inactivity.
 type Moment struct {
 	Created  bool
-	Changed  []string // the fields that say something else since
+	Changed  []string // the fields whose value changed
 	Answered bool
 	Replied  bool
 	Quiet    bool
-	// Value gives what a field says afterwards: the members of a set, and nothing for one that is empty.
+	// Value returns a field's values afterwards: all members of a set, or nothing if the field is empty.
 	Value func(field string) []record.Value
 }
 
-// Fires reports whether a rule has something to do at a moment. refers tells whether a name in the rule means a record.
+// Fires reports whether a rule triggers at a moment and its conditions hold. refers reports whether a name in the rule denotes the
+// given record.
 func (r *Rule) Fires(kind *record.Kind, m *Moment, refers func(id record.ID, name string) bool) bool {
-	if !slices.Contains(r.Kinds, kind.Name) || !slices.ContainsFunc(r.On, func(on Event) bool { return r.happened(on, m) }) {
+	if !slices.Contains(r.Kinds, kind.Name) || !slices.ContainsFunc(r.On, func(on Event) bool { return r.isTriggered(on, m) }) {
 		return false
 	}
 	holds := func(condition record.Condition) bool {
 		definition, known := kind.Field(condition.Field)
-		return known && fulfilled(definition, m.Value(condition.Field), condition.Values, refers)
+		return known && fieldMatches(definition, m.Value(condition.Field), condition.Values, refers)
 	}
 	for _, condition := range r.If {
 		if !holds(condition) {
@@ -83,7 +84,7 @@ func (r *Rule) Fires(kind *record.Kind, m *Moment, refers func(id record.ID, nam
 	return !slices.ContainsFunc(r.Unless, holds)
 }
 
-func (r *Rule) happened(on Event, m *Moment) bool {
+func (r *Rule) isTriggered(on Event, m *Moment) bool {
 	switch on {
 	case Created:
 		return m.Created
@@ -100,31 +101,31 @@ func (r *Rule) happened(on Event, m *Moment) bool {
 	return false
 }
 
-// fulfilled reports whether a field has one of the values wanted. Of a text, a part is enough.
-func fulfilled(definition record.Definition, values []record.Value, wanted []string, refers func(record.ID, string) bool) bool {
+// fieldMatches reports whether a field has one of the wanted values, ignoring case. Free text matches on a substring.
+func fieldMatches(definition record.Definition, values []record.Value, wanted []string, refers func(record.ID, string) bool) bool {
 	if len(values) == 0 {
 		return slices.Contains(wanted, Nothing)
 	}
 	return slices.ContainsFunc(values, func(value record.Value) bool {
-		said := words(definition.Type, value)
+		text := formatValue(definition.Type, value)
 		return slices.ContainsFunc(wanted, func(want string) bool {
 			if definition.Type == record.TypeRef {
 				return refers(value.AsRef(), want)
 			}
-			if isProse(definition) {
-				return strings.Contains(strings.ToLower(said), strings.ToLower(want))
+			if isFreeText(definition) {
+				return strings.Contains(strings.ToLower(text), strings.ToLower(want))
 			}
-			return strings.EqualFold(said, want)
+			return strings.EqualFold(text, want)
 		})
 	})
 }
 
-func isProse(definition record.Definition) bool {
+func isFreeText(definition record.Definition) bool {
 	return definition.Type == record.TypeMarkdown || definition.Type == record.TypeText && definition.Rule != record.RuleSet
 }
 
-// words gives a value as files write it.
-func words(kind record.Type, value record.Value) string {
+// formatValue returns a value as written in configuration files.
+func formatValue(kind record.Type, value record.Value) string {
 	switch kind {
 	case record.TypeFlag:
 		if value.AsFlag() {

@@ -9,47 +9,47 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Field is the list of what rules did to a record. Only the system writes it.
+// Field is the log of the rule runs on a record. Only the system writes it.
 const Field = "automation"
 
-// Names in the map of its entries.
+// Keys in the map of a log entry.
 const (
 	itemRule    = "rule"
 	itemLabel   = "label"
 	itemChain   = "chain"
 	itemDone    = "done"
-	itemTrouble = "trouble"
+	itemFailure = "trouble"
 )
 
-// Run is a note that a rule has something to do on a record, or what came of it.
+// Run is a log entry that either schedules a rule to run on a record or completes such an entry.
 type Run struct {
-	ID      record.ID // of the entry
-	Rule    string    // its key
-	Label   string    // what it was called then
-	Chain   []string  // the keys of the rules whose doing led here, the first one first
-	Done    record.ID // the note whose work this one ends; zero: this is work to be done
-	Trouble string    // why nothing came of it, as a sentence
+	ID      record.ID // the id of the entry
+	Rule    string    // the rule's key
+	Label   string    // the rule's label at the time
+	Chain   []string  // the keys of the rules whose actions led here, in order
+	Done    record.ID // the entry that this one completes; zero if it schedules a run
+	Trouble string    // why the rule was not carried out, as a sentence
 }
 
-// RunOf notes that a rule has something to do on a record because of an edit. Whoever notes it makes the same entry, so that it is done once. One that was in
-// the chain before would go on for ever: that is noted, and not done.
-func RunOf(rule *Rule, on record.ID, because string, chain []string) Run {
-	run := Run{ID: uuid.NewSHA1(on, []byte("rule\x00"+rule.Key+"\x00"+because)), Rule: rule.Key, Label: rule.Label, Chain: chain}
+// NewRun returns the entry that schedules a rule on a record because of an edit. Its id is deterministic, so the rule runs once whoever
+// schedules it. A rule that is already in the chain would loop forever, so its entry records a failure instead.
+func RunOf(rule *Rule, on record.ID, cause string, chain []string) Run {
+	run := Run{ID: uuid.NewSHA1(on, []byte("rule\x00"+rule.Key+"\x00"+cause)), Rule: rule.Key, Label: rule.Label, Chain: chain}
 	if slices.Contains(chain, rule.Key) {
 		run.Trouble = "It was about to run again because of what it had done itself, and was stopped."
 	}
 	return run
 }
 
-// End gives the note that a run is over; trouble says why nothing came of it, "" that it was carried out.
-func (r *Run) End(on record.ID, trouble string) Run {
-	return Run{ID: uuid.NewSHA1(on, []byte("done\x00"+r.ID.String())), Rule: r.Rule, Label: r.Label, Chain: r.Chain, Done: r.ID, Trouble: trouble}
+// Completion returns the entry that completes a run. failure says why it was not carried out, or is empty on success.
+func (r *Run) End(on record.ID, failure string) Run {
+	return Run{ID: uuid.NewSHA1(on, []byte("done\x00"+r.ID.String())), Rule: r.Rule, Label: r.Label, Chain: r.Chain, Done: r.ID, Trouble: failure}
 }
 
-// Entry gives the mutation that writes a note.
+// Mutation returns the mutation that appends the entry to a record's log.
 func (r *Run) Entry(on record.ID) record.Mutation {
 	named := map[string]record.Value{itemRule: record.Text(r.Rule), itemLabel: record.Text(r.Label)}
-	for name, text := range map[string]string{itemChain: strings.Join(r.Chain, " "), itemTrouble: r.Trouble} {
+	for name, text := range map[string]string{itemChain: strings.Join(r.Chain, " "), itemFailure: r.Trouble} {
 		if text != "" {
 			named[name] = record.Text(text)
 		}
@@ -60,16 +60,16 @@ func (r *Run) Entry(on record.ID) record.Mutation {
 	return record.Mutation{Op: record.OpAppend, Record: on, Field: Field, Item: r.ID, Value: record.Named(named)}
 }
 
-// ReadRun reads an entry.
+// DecodeRun decodes a log entry.
 func ReadRun(id record.ID, value record.Value) Run {
 	named := value.AsNamed()
 	return Run{
 		ID: id, Rule: named[itemRule].AsText(), Label: named[itemLabel].AsText(), Chain: strings.Fields(named[itemChain].AsText()),
-		Done: named[itemDone].AsRef(), Trouble: named[itemTrouble].AsText(),
+		Done: named[itemDone].AsRef(), Trouble: named[itemFailure].AsText(),
 	}
 }
 
-// Owed gives the runs of a record that nobody has ended yet, in the order in which they came about.
+// PendingRuns returns the runs of a record that are not completed yet, oldest first.
 func Owed(state *record.State) []Run {
 	items := state.Fields[Field].Items
 	if len(items) == 0 {

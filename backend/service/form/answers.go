@@ -11,49 +11,49 @@ import (
 	"holdfast/backend/format/markdown"
 )
 
-// Yes is the answer to a question of the type Flag.
+// Yes is the affirmative answer to a Flag question.
 const Yes = "yes"
 
-// Wrong is why an answer is not taken.
-type Wrong string
+// AnswerError is the reason why an answer is rejected.
+type AnswerError string
 
-// The reasons.
+// Reasons for rejecting an answer.
 const (
-	Missing     Wrong = "missing"
-	NoChoice    Wrong = "no_choice"
-	NoNumber    Wrong = "no_number"
-	OutOfBounds Wrong = "out_of_bounds"
-	NoDate      Wrong = "no_date"
-	TooLong     Wrong = "too_long"
+	Missing     AnswerError = "missing"
+	NoChoice    AnswerError = "no_choice"
+	NoNumber    AnswerError = "no_number"
+	OutOfBounds AnswerError = "out_of_bounds"
+	NoDate      AnswerError = "no_date"
+	TooLong     AnswerError = "too_long"
 )
 
-// answerMax is the longest answer in bytes.
-const answerMax = 8 << 10
+// maxAnswerBytes is the maximum length of an answer.
+const maxAnswerBytes = 8 << 10
 
-// Filled is a form with answers.
+// Submission is a form together with validated answers.
 type Filled struct {
-	Asked []string         // the keys of the questions that are asked with these answers, in their order
-	Wrong map[string]Wrong // by question
+	Asked []string               // the keys of the questions that are shown given these answers, in order
+	Wrong map[string]AnswerError // by question key
 	Price Price
-	Title string            // of the request
+	Title string            // the title of the request
 	Text  string            // the answers in Markdown
-	Given map[string]string // the answers to the questions that are asked
+	Given map[string]string // the valid answers to the questions that are shown
 	form  *Form
-	// unescaped is Text as requests hold it that were stored with Markdown characters in their answers unescaped.
+	// unescaped is Text without Markdown escaping, as older requests store it.
 	unescaped string
 }
 
-// Fill holds answers against a form. Those to questions that are not asked are left out.
+// Fill validates answers against a form and computes the request's title, text and price. Answers to hidden questions are dropped.
 func (f *Form) Fill(answers map[string]string) Filled {
 	given := map[string]string{}
-	if caller := strings.TrimSpace(answers[Caller]); caller != "" {
-		given[Caller] = caller
+	if requester := strings.TrimSpace(answers[Caller]); requester != "" {
+		given[Caller] = requester
 	}
-	filled := Filled{Wrong: map[string]Wrong{}, Given: given, form: f}
+	filled := Filled{Wrong: map[string]AnswerError{}, Given: given, form: f}
 	var lines, unescaped []string
 	for i := range f.Questions {
 		q := &f.Questions[i]
-		if !meets(q.When, given) {
+		if !conditionsMet(q.When, given) {
 			continue
 		}
 		filled.Asked = append(filled.Asked, q.Key)
@@ -61,18 +61,18 @@ func (f *Form) Fill(answers map[string]string) Filled {
 		if q.Type == Flag && answer != Yes {
 			answer = ""
 		}
-		if wrong := q.wrong(answer); wrong != "" {
+		if wrong := q.validateAnswer(answer); wrong != "" {
 			filled.Wrong[q.Key] = wrong
 			continue
 		}
 		if answer != "" {
 			given[q.Key] = answer
 		}
-		words, price := q.read(answer)
+		words, price := q.describe(answer)
 		filled.Price = filled.Price.plus(price)
 		if words != "" {
 			line := func(words string) string {
-				return "- **" + q.Label + ":** " + strings.ReplaceAll(words, "\n", "\n  ") + f.priced(price)
+				return "- **" + q.Label + ":** " + strings.ReplaceAll(words, "\n", "\n  ") + f.priceSuffix(price)
 			}
 			lines, unescaped = append(lines, line(markdown.Escape(words))), append(unescaped, line(words))
 		}
@@ -80,24 +80,24 @@ func (f *Form) Fill(answers map[string]string) Filled {
 	if total := f.Total(filled.Price); total != "" {
 		lines, unescaped = append(lines, "", "**"+total+"**"), append(unescaped, "", "**"+total+"**")
 	}
-	filled.Title = filled.in(f.Title)
-	filled.Text = textmerge.Normalise(strings.Join(lines, "\n")) // as a record keeps it
+	filled.Title = filled.expand(f.Title)
+	filled.Text = textmerge.Normalise(strings.Join(lines, "\n")) // as a record stores it
 	filled.unescaped = textmerge.Normalise(strings.Join(unescaped, "\n"))
 	return filled
 }
 
-// in gives a line with the answers in the places of their keys.
-func (f *Filled) in(line string) string {
+// expand replaces each {key} in a line with the answer to that question.
+func (f *Filled) expand(line string) string {
 	for i := range f.form.Questions {
 		q := &f.form.Questions[i]
-		words, _ := q.read(f.Given[q.Key])
+		words, _ := q.describe(f.Given[q.Key])
 		line = strings.ReplaceAll(line, "{"+q.Key+"}", words)
 	}
 	return strings.Join(strings.Fields(strings.ReplaceAll(line, "{"+Caller+"}", f.Given[Caller])), " ")
 }
 
-// meets reports whether each question that is named has one of its answers.
-func meets(when map[string][]string, given map[string]string) bool {
+// conditionsMet reports whether each named question has one of the listed answers.
+func conditionsMet(when map[string][]string, given map[string]string) bool {
 	for key, answers := range when {
 		if !slices.Contains(answers, given[key]) && (given[key] == "" || !slices.Contains(answers, Any)) {
 			return false
@@ -106,14 +106,14 @@ func meets(when map[string][]string, given map[string]string) bool {
 	return true
 }
 
-func (q *Question) wrong(answer string) Wrong {
+func (q *Question) validateAnswer(answer string) AnswerError {
 	if answer == "" {
 		if q.Required {
 			return Missing
 		}
 		return ""
 	}
-	if len(answer) > answerMax {
+	if len(answer) > maxAnswerBytes {
 		return TooLong
 	}
 	switch q.Type {
@@ -138,8 +138,8 @@ func (q *Question) wrong(answer string) Wrong {
 	return ""
 }
 
-// read gives an answer in words, with what it costs.
-func (q *Question) read(answer string) (words string, price Price) {
+// describe returns the display text and the price of a valid answer.
+func (q *Question) describe(answer string) (words string, price Price) {
 	switch {
 	case answer == "":
 		return "", Price{}
@@ -147,7 +147,7 @@ func (q *Question) read(answer string) (words string, price Price) {
 		option := q.option(answer)
 		return option.Label, option.Price
 	case q.Type == Number:
-		number, _ := strconv.ParseInt(answer, 10, 32) // checked before
+		number, _ := strconv.ParseInt(answer, 10, 32) // already validated
 		return answer, q.Price.times(number)
 	case q.Type == Flag:
 		return "✓", q.Price
@@ -155,30 +155,31 @@ func (q *Question) read(answer string) (words string, price Price) {
 	return answer, q.Price
 }
 
-func (f *Form) priced(price Price) string {
-	if said := f.Total(price); said != "" {
-		return " (" + said + ")"
+// priceSuffix returns a price in parentheses, or "" if it is zero.
+func (f *Form) priceSuffix(price Price) string {
+	if text := f.Total(price); text != "" {
+		return " (" + text + ")"
 	}
 	return ""
 }
 
-// Total says a price in words: "Once 900.00 EUR, monthly 25.00 EUR"; "" where nothing is to be paid.
+// FormatPrice formats a price as "Once 900.00 EUR, monthly 25.00 EUR". It returns "" if the price is zero.
 func (f *Form) Total(price Price) string {
 	var parts []string
 	if price.Once != 0 {
-		parts = append(parts, f.Once+" "+f.money(price.Once))
+		parts = append(parts, f.Once+" "+f.formatMoney(price.Once))
 	}
 	if price.Monthly != 0 {
-		parts = append(parts, f.Monthly+" "+f.money(price.Monthly))
+		parts = append(parts, f.Monthly+" "+f.formatMoney(price.Monthly))
 	}
 	return strings.Join(parts, ", ")
 }
 
-func (f *Form) money(amount int64) string {
+func (f *Form) formatMoney(amount int64) string {
 	return fmt.Sprintf("%d.%02d %s", amount/100, amount%100, f.Currency)
 }
 
-// ParseMoney reads an amount such as 900 or 12.50 in hundredths.
+// ParseMoney parses an amount such as 900 or 12.50 into hundredths.
 func ParseMoney(text string) (int64, bool) {
 	whole, part, _ := strings.Cut(strings.TrimSpace(text), ".")
 	if whole == "" && part == "" {

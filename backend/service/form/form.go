@@ -1,5 +1,5 @@
-// Package form holds the forms with which people ask for what a service offers: questions, what is asked when, what it costs, and how the answers read. It is
-// pure.
+// Package form defines the request forms of the service catalogue: their questions and conditions, prices, approvals and fulfilment
+// tasks. It validates and formats answers and does no I/O.
 package form
 
 import (
@@ -8,20 +8,20 @@ import (
 	"holdfast/backend/service/approval"
 )
 
-// Type says what the answer to a question is.
+// Type is the answer type of a question.
 type Type string
 
-// The types.
+// Answer types.
 const (
 	Text   Type = "text" // one line
 	Long   Type = "long" // many lines
 	Choice Type = "choice"
-	Number Type = "number" // whole, and not below zero
+	Number Type = "number" // a non-negative integer
 	Date   Type = "date"   // such as 2026-12-01
-	Flag   Type = "flag"   // yes or nothing
+	Flag   Type = "flag"   // yes or empty
 )
 
-// Types gives all of them.
+// Types returns all answer types.
 func Types() []string {
 	return []string{string(Text), string(Long), string(Choice), string(Number), string(Date), string(Flag)}
 }
@@ -32,51 +32,51 @@ type Price struct{ Once, Monthly int64 }
 func (p Price) times(n int64) Price    { return Price{p.Once * n, p.Monthly * n} }
 func (p Price) plus(other Price) Price { return Price{p.Once + other.Once, p.Monthly + other.Monthly} }
 
-// Option is one answer that can be chosen.
+// Option is one choice of a Choice question.
 type Option struct {
 	Key, Label string
 	Price      Price
 }
 
-// Question is asked in a form.
+// Question is one field of a form.
 type Question struct {
 	Key, Label, Hint string
 	Type             Type
 	Required         bool
 	Options          []Option
-	Price            Price               // of a yes, or of each one of a number
-	When             map[string][]string // it is asked when each of these questions has one of these answers
-	Min, Max         int64               // of a number; a Max of 0: any
+	Price            Price               // the price of a yes, or the unit price of a number
+	When             map[string][]string // shown only if each of these questions has one of the listed answers
+	Min, Max         int64               // the bounds of a number; a Max of 0 means no upper bound
 }
 
-// Form is what people fill in to ask for something.
+// Form is a service request form.
 type Form struct {
 	File                    string // the configuration file that defines it
 	Key, Label, Description string
-	Services                []string // the names of those that it belongs to
+	Services                []string // the names of the services that offer it
 	Category, Subcategory   string
-	Title                   string // of the request; {key} stands for the answer to a question
+	Title                   string // the request's title; {key} stands for the answer to a question
 	Currency                string
-	Once, Monthly           string // what people call a price that is paid once, and each month
+	Once, Monthly           string // the labels for one-off and monthly prices
 	Questions               []Question
-	Approval                *approval.Policy // nil: nobody has to agree
-	Tasks                   []Task           // what has to be done once everybody has agreed
-	Done                    string           // what the caller is told when all of it is done
+	Approval                *approval.Policy // nil if no approval is needed
+	Tasks                   []Task           // the fulfilment tasks, created after approval
+	Done                    string           // the message for the requester when all tasks are done
 }
 
-// Task is a part of the work that a request leads to.
+// Task is the template of one fulfilment task.
 type Task struct {
 	File                    string // the configuration file that defines it
 	Key, Label, Description string // {key} stands for the answer to a question, as in the title
-	Team                    string // by name; "": whoever has the request
+	Team                    string // the team's name; empty means the request's team
 	After                   []string
-	When                    map[string][]string // it is needed when each of these questions has one of these answers
+	When                    map[string][]string // needed only if each of these questions has one of the listed answers
 }
 
-// Any stands for every service, and for every answer but none.
+// Any matches every service, and every non-empty answer.
 const Any = "*"
 
-// Caller stands among the answers for the name of whoever the request is for, unless a question has that key: {caller} in titles and tasks.
+// RequesterKey is the answer key that holds the requester's name, unless a question has that key. Titles and tasks use it as {caller}.
 const Caller = "caller"
 
 // ForAllServices reports whether every service offers the form.

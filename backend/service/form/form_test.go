@@ -43,7 +43,7 @@ func TestAnswersReadAsTheyWereGiven(t *testing.T) {
 func TestWhatIsWrongIsSaidByQuestion(t *testing.T) {
 	for _, c := range []struct {
 		key, answer string
-		want        form.Wrong
+		want        form.AnswerError
 	}{
 		{"who", " ", form.Missing}, {"model", "heavy", form.NoChoice}, {"why", "", form.Missing}, {"screens", "two", form.NoNumber},
 		{"screens", "3", form.OutOfBounds}, {"screens", "-1", form.NoNumber}, {"from", "4.1.2027", form.NoDate}, {"who", strings.Repeat("x", 9000), form.TooLong},
@@ -98,7 +98,7 @@ func TestAnswersAndPriceSayWhoIsAsked(t *testing.T) {
 		{map[string]string{"who": "Nadia", "model": "light", "sim": "yes"}, "", "owner finance"}, // 900 and 12 times 9.99 are more than 1,000
 		{map[string]string{"who": "Nadia", "model": "own", "why": "x"}, "", "owner security"},
 		{map[string]string{"who": "Nadia", "model": "light"}, "\nAnd a gold one", "owner finance security"},
-		{nil, "", "owner finance security"}, // an older program has not kept the answers
+		{nil, "", "owner finance security"}, // an older release did not store the answers
 	} {
 		filled := f.Fill(c.answers)
 		var asked []string

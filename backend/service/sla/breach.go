@@ -5,8 +5,9 @@ import (
 	"time"
 )
 
-// clock reckons one cycle under every promise that was in force in it. It reports false when nothing is promised at its end.
-func (s *story) clock(c cycle) (Clock, bool, error) {
+// evaluateCycle computes the clock of one cycle under each set of targets that applied during it. It returns false if no target applies
+// at its end and none was breached.
+func (s *timeline) evaluateCycle(c cycle) (Clock, bool, error) {
 	clock := Clock{Metric: c.metric, PartyName: c.party.name, Condition: Running, Start: c.from}
 	end := s.now
 	switch {
@@ -15,8 +16,8 @@ func (s *story) clock(c cycle) (Clock, bool, error) {
 	case !c.to.IsZero():
 		end, clock.Condition, clock.MetAt = c.to, Met, c.to
 	}
-	fixed := c.metric == Resolution && !s.fixed.Due.IsZero() && s.fixed.At.Before(end)
-	promised := false
+	overridden := c.metric == Resolution && !s.dueOverride.Due.IsZero() && s.dueOverride.At.Before(end)
+	targeted := false
 	for i, t := range s.terms {
 		until := end
 		if i+1 < len(s.terms) && s.terms[i+1].from.Before(end) {
@@ -28,23 +29,23 @@ func (s *story) clock(c cycle) (Clock, bool, error) {
 		if !c.to.IsZero() {
 			t = t.asOf(c.to)
 		}
-		if promised = t.promises(&clock, c.party); !promised {
+		if targeted = t.hasTarget(&clock, c.party); !targeted {
 			continue
 		}
-		if fixed {
-			until = earlier(until, s.fixed.At)
+		if overridden {
+			until = minTime(until, s.dueOverride.At)
 		}
-		if err := s.underTerm(&clock, t, until, end); err != nil {
+		if err := s.applyTerm(&clock, t, until, end); err != nil {
 			return Clock{}, false, err
 		}
 	}
-	if fixed && promised {
-		s.fix(&clock, end)
+	if overridden && targeted {
+		s.applyDueOverride(&clock, end)
 	}
-	return clock, promised || len(clock.Breaches) > 0, nil
+	return clock, targeted || len(clock.Breaches) > 0, nil
 }
 
-// asOf gives the term as the policy was written at an instant.
+// asOf returns the term with the policy version that was in force at the given time.
 func (t term) asOf(at time.Time) term {
 	if t.event.Then != nil {
 		t.event.Promise, t.event.Policy = t.event.Then(at)
@@ -52,13 +53,13 @@ func (t term) asOf(at time.Time) term {
 	return t
 }
 
-// promises reports whether the term has a target for a clock. It gives the clock of an agreement the name of its party.
-func (t term) promises(clock *Clock, with party) bool {
+// hasTarget reports whether the term has a target for a clock. For an agreement, it also sets the clock's Party.
+func (t term) hasTarget(clock *Clock, with party) bool {
 	if t.event.Promise == nil {
 		return false
 	}
 	if clock.Metric == Agreement {
-		name, agreed := with.nameIn(t.event.Promise)
+		name, agreed := with.agreementName(t.event.Promise)
 		if !agreed {
 			return false
 		}
@@ -68,11 +69,11 @@ func (t term) promises(clock *Clock, with party) bool {
 	return !target.IsZero()
 }
 
-// underTerm reckons the clock under one promise, in force until an instant, and notes a breach that falls into that time.
-func (s *story) underTerm(clock *Clock, t term, until, end time.Time) error {
+// applyTerm computes the clock under one term, which is in force up to until, and records a breach that falls within it.
+func (s *timeline) applyTerm(clock *Clock, t term, until, end time.Time) error {
 	target, calendar := t.event.Promise.For(clock.Metric, clock.Party)
-	start, pauses := s.basis(clock.Start, t)
-	pauses = s.during(pauses, clock, end)
+	start, pauses := s.startAndPauses(clock.Start, t)
+	pauses = s.pausesBeforeStop(pauses, clock, end)
 	deadline, err := Due(calendar, start, target, pauses)
 	if err != nil {
 		return err
@@ -80,40 +81,40 @@ func (s *story) underTerm(clock *Clock, t term, until, end time.Time) error {
 	deadline.Explanation.Policy = t.event.Policy
 	clock.Deadline = deadline
 	if !deadline.Paused && until.After(deadline.Due) && !until.Before(t.from) {
-		clock.Breaches = append(clock.Breaches, Breach{later(deadline.Due, later(t.from, clock.Start)), t.event.Policy, target})
+		clock.Breaches = append(clock.Breaches, Breach{maxTime(deadline.Due, maxTime(t.from, clock.Start)), t.event.Policy, target})
 	}
-	if !clock.Condition.stopped() {
+	if !clock.Condition.isStopped() {
 		clock.Condition = Running
-		if s.resting() {
+		if s.isPaused() {
 			clock.Condition = Paused
 		}
 	}
-	if s.brief {
+	if s.deadlinesOnly {
 		return nil
 	}
-	clock.Deadline.Explanation.measurePauses(calendar, end, clock.Condition.stopped())
+	clock.Deadline.Explanation.measurePauses(calendar, end, clock.Condition.isStopped())
 	clock.Elapsed = Elapsed(calendar, start, end, pauses)
-	return s.remaining(clock, calendar, start, target, pauses, end)
+	return s.setRemaining(clock, calendar, start, target, pauses, end)
 }
 
-// fix puts the instant that a person set in the place of the one that was reckoned. What was broken before stays so.
-func (s *story) fix(clock *Clock, end time.Time) {
-	why := &clock.Deadline.Explanation
-	clock.Deadline.Due, clock.Deadline.Paused = s.fixed.Due.In(why.Start.Location()), false
-	why.FixedDue, why.FixedReason = clock.Deadline.Due, s.fixed.Reason
-	broken := slices.ContainsFunc(clock.Breaches, func(b Breach) bool { return b.Target == why.Target })
-	if end.After(s.fixed.Due) && !broken {
-		clock.Breaches = append(clock.Breaches, Breach{later(s.fixed.Due, s.fixed.At), why.Policy, why.Target})
+// applyDueOverride replaces the computed due time with the manually set one. Earlier breaches remain.
+func (s *timeline) applyDueOverride(clock *Clock, end time.Time) {
+	explanation := &clock.Deadline.Explanation
+	clock.Deadline.Due, clock.Deadline.Paused = s.dueOverride.Due.In(explanation.Start.Location()), false
+	explanation.FixedDue, explanation.FixedReason = clock.Deadline.Due, s.dueOverride.Reason
+	breached := slices.ContainsFunc(clock.Breaches, func(b Breach) bool { return b.Target == explanation.Target })
+	if end.After(s.dueOverride.Due) && !breached {
+		clock.Breaches = append(clock.Breaches, Breach{maxTime(s.dueOverride.Due, s.dueOverride.At), explanation.Policy, explanation.Target})
 	}
-	if !s.brief {
-		clock.Remaining = s.fixed.Due.Sub(end)
+	if !s.deadlinesOnly {
+		clock.Remaining = s.dueOverride.Due.Sub(end)
 	}
 }
 
-func (s *story) resting() bool { return !s.paused.IsZero() }
+func (s *timeline) isPaused() bool { return !s.pausedSince.IsZero() }
 
-// basis gives what a promise reckons from: its own start and the pauses that count as pauses.
-func (s *story) basis(start time.Time, t term) (time.Time, []Span) {
+// startAndPauses returns the start and the pauses from which a term's deadline is computed, according to its ChangeRule.
+func (s *timeline) startAndPauses(start time.Time, t term) (time.Time, []Span) {
 	if t.initial || !start.Before(t.from) {
 		return start, s.pauses
 	}
@@ -121,14 +122,14 @@ func (s *story) basis(start time.Time, t term) (time.Time, []Span) {
 	case Restart:
 		return t.from, s.pauses
 	case RetroactiveIgnoringPauses:
-		return start, tidy(t.from, s.pauses)
+		return start, normalizePauses(t.from, s.pauses)
 	}
 	return start, s.pauses
 }
 
-// during leaves out pauses that began when the clock had already stopped: being resolved is what stops it.
-func (s *story) during(pauses []Span, clock *Clock, end time.Time) []Span {
-	if !clock.Condition.stopped() {
+// pausesBeforeStop drops the pauses that began once the clock had stopped, since resolving a ticket also starts a pause.
+func (s *timeline) pausesBeforeStop(pauses []Span, clock *Clock, end time.Time) []Span {
+	if !clock.Condition.isStopped() {
 		return pauses
 	}
 	var kept []Span
@@ -140,8 +141,8 @@ func (s *story) during(pauses []Span, clock *Clock, end time.Time) []Span {
 	return kept
 }
 
-// remaining fills the open time left at end; for a pause that goes on, as if it ended there.
-func (s *story) remaining(clock *Clock, c *Calendar, start time.Time, target Target, pauses []Span, end time.Time) error {
+// setRemaining sets the business time that is left at end. An ongoing pause is treated as ending then.
+func (s *timeline) setRemaining(clock *Clock, c *Calendar, start time.Time, target Target, pauses []Span, end time.Time) error {
 	due, ended := clock.Deadline.Due, pauses
 	if slices.ContainsFunc(pauses, func(p Span) bool { return p.To.IsZero() }) {
 		ended = slices.Clone(pauses)

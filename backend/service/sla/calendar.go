@@ -1,5 +1,8 @@
-// Package sla reckons service-level clocks: when a target is due, how much open time has passed, and why. It is pure: instants and
-// calendars go in, instants and an explanation come out.
+// Package sla computes SLA clocks on business calendars: when a target is due, how much business time has passed, whether it was
+// breached, and why. It also provides the Date type and the encoding of date-only fields.
+//
+// The package is pure: times and calendars go in, and times and an explanation come out. "Open time" is the business time during which
+// a calendar is open.
 package sla
 
 import (
@@ -12,7 +15,7 @@ import (
 
 const secondsPerDay = 24 * 60 * 60
 
-// Window is a time of opening: [Open, Close), in seconds of the local day. Close may go beyond the day's end into the next day.
+// Window is the opening period [Open, Close), in seconds of the local day. Close may extend into the next day.
 type Window struct {
 	Open, Close int
 }
@@ -24,19 +27,19 @@ type Exception struct {
 	Windows []Window
 }
 
-// YearDay is a day of every year.
+// YearDay is a day that recurs every year.
 type YearDay struct {
 	Month time.Month
 	Day   int
 }
 
-// Closure closes the days from From to To of every year, both included; it may go over New Year.
+// Closure closes the days from From to To inclusive every year. It may span New Year.
 type Closure struct {
 	From, To YearDay
 	Name     string
 }
 
-// Rules are what a calendar is made of. An exception for a date counts more than a yearly closure, which counts more than the week.
+// Rules define a calendar. An exception for a date overrides a yearly closure, which overrides the weekly hours.
 type Rules struct {
 	Key        string
 	Label      string
@@ -46,31 +49,31 @@ type Rules struct {
 	Closures   []Closure
 }
 
-// Calendar says when a team works. It never changes, so it is safe for concurrent use. A nil Calendar is open all the time, in UTC.
+// Calendar is a business calendar. It is immutable and safe for concurrent use. A nil Calendar is always open, in UTC.
 type Calendar struct {
 	rules      Rules
 	exceptions map[Date]Exception
-	moments    sync.Map // moment to time.Time: finding out what a zone's clock shows costs more than all else here
+	instants   sync.Map // caches wallTime to time.Time, because time zone lookups dominate the cost
 }
 
-// moment is a time of day on a date, in the calendar's zone.
-type moment struct {
+// wallTime is a time of day on a date, in the calendar's zone.
+type wallTime struct {
 	date    Date
 	seconds int
 }
 
-// at is At for the times at which windows open and close, reckoned once. All others would fill the memory.
-func (c *Calendar) at(d Date, seconds int) time.Time {
-	key := moment{d, seconds}
-	if known, found := c.moments.Load(key); found {
+// cachedAt is At with a cache. It is only for the times at which windows open and close; caching others would fill the memory.
+func (c *Calendar) cachedAt(d Date, seconds int) time.Time {
+	key := wallTime{d, seconds}
+	if known, found := c.instants.Load(key); found {
 		return known.(time.Time)
 	}
 	t := d.at(seconds, c.rules.Zone)
-	c.moments.Store(key, t)
+	c.instants.Store(key, t)
 	return t
 }
 
-// Always gives the calendar that is open all the time, in a zone.
+// AlwaysOpen returns a 24×7 calendar in the given zone.
 func Always(zone *time.Location) *Calendar {
 	c := &Calendar{rules: Rules{Zone: zone}}
 	for day := range c.rules.Week {
@@ -79,7 +82,7 @@ func Always(zone *time.Location) *Calendar {
 	return c
 }
 
-// NewCalendar makes a calendar, or says why nobody could ever work by it.
+// NewCalendar validates the rules and returns their calendar. Errors have the code fault.Invalid.
 func NewCalendar(r Rules) (*Calendar, error) {
 	const op = "sla.NewCalendar"
 	if r.Zone == nil {
@@ -101,16 +104,16 @@ func NewCalendar(r Rules) (*Calendar, error) {
 		if err != nil {
 			return nil, err
 		}
-		c.exceptions[e.Date] = Exception{e.Date, nameOf(e), sorted}
+		c.exceptions[e.Date] = Exception{e.Date, exceptionName(e), sorted}
 	}
-	if !c.opens() {
+	if !c.isEverOpen() {
 		return nil, fault.New(fault.Invalid, op, "The calendar is never open. Give at least one weekday a window that no yearly closure covers.")
 	}
 	return c, nil
 }
 
-// nameOf gives what an explanation calls the day.
-func nameOf(e Exception) string {
+// exceptionName returns the name of an exception's day for explanations.
+func exceptionName(e Exception) string {
 	switch {
 	case e.Name != "":
 		return e.Name
@@ -120,7 +123,7 @@ func nameOf(e Exception) string {
 	return "other hours"
 }
 
-// sortWindows orders the windows of one day and refuses impossible ones.
+// sortWindows sorts the windows of one day and rejects invalid or overlapping ones.
 func sortWindows(windows []Window) ([]Window, error) {
 	sorted := slices.Clone(windows)
 	slices.SortFunc(sorted, func(a, b Window) int { return a.Open - b.Open })
@@ -135,21 +138,21 @@ func sortWindows(windows []Window) ([]Window, error) {
 	return sorted, nil
 }
 
-// opens reports whether some day of some year is open. Every day of the year falls on every weekday within a few years.
-func (c *Calendar) opens() bool {
+// isEverOpen reports whether any day of any year is open. Every day of the year falls on every weekday within a few years.
+func (c *Calendar) isEverOpen() bool {
 	if !slices.ContainsFunc(c.rules.Week[:], func(w []Window) bool { return len(w) > 0 }) {
 		return false
 	}
 	const plainYear = 2025
 	for day := (Date{plainYear, time.January, 1}); day.Year == plainYear; day = day.Add(1) {
-		if _, closed := c.closure(day); !closed {
+		if _, closed := c.closureOn(day); !closed {
 			return true
 		}
 	}
 	return false
 }
 
-// Key gives the calendar's key; "always" for the nil calendar.
+// Key returns the calendar's key, or "always" for the nil calendar.
 func (c *Calendar) Key() string {
 	if c == nil {
 		return "always"
@@ -157,7 +160,7 @@ func (c *Calendar) Key() string {
 	return c.rules.Key
 }
 
-// Label gives what people call the calendar.
+// Label returns the calendar's display name.
 func (c *Calendar) Label() string {
 	if c == nil {
 		return "24 hours a day, every day"
@@ -165,7 +168,7 @@ func (c *Calendar) Label() string {
 	return c.rules.Label
 }
 
-// Zone gives the calendar's time zone.
+// Zone returns the calendar's time zone.
 func (c *Calendar) Zone() *time.Location {
 	if c == nil {
 		return time.UTC
@@ -173,34 +176,35 @@ func (c *Calendar) Zone() *time.Location {
 	return c.rules.Zone
 }
 
-// day gives the windows that start on a date, and why the date is special, if it is. A holiday on a day that is closed every week is not.
-func (c *Calendar) day(d Date) (windows []Window, special string) {
-	usual := c.rules.Week[d.Weekday()]
+// windowsOn returns the windows that start on a date, and the name of the exception or closure that applies, if any. A holiday on a day
+// that is closed every week is not reported.
+func (c *Calendar) windowsOn(d Date) (windows []Window, special string) {
+	weekly := c.rules.Week[d.Weekday()]
 	if e, found := c.exceptions[d]; found {
 		windows, special = e.Windows, e.Name
-	} else if closure, closed := c.closure(d); closed {
+	} else if closure, closed := c.closureOn(d); closed {
 		special = closure.Name
 	} else {
-		return usual, ""
+		return weekly, ""
 	}
-	if len(windows) == 0 && len(usual) == 0 {
+	if len(windows) == 0 && len(weekly) == 0 {
 		return nil, ""
 	}
 	return windows, special
 }
 
-// Holiday names why a date is closed that would be open in another week; "": it is not.
+// Holiday returns why a normally open date is closed, or "" if it is not.
 func (c *Calendar) Holiday(d Date) string {
 	if c == nil {
 		return ""
 	}
-	if windows, name := c.day(d); len(windows) == 0 {
+	if windows, name := c.windowsOn(d); len(windows) == 0 {
 		return name
 	}
 	return ""
 }
 
-func (c *Calendar) closure(d Date) (Closure, bool) {
+func (c *Calendar) closureOn(d Date) (Closure, bool) {
 	today := YearDay{d.Month, d.Day}
 	for _, closure := range c.rules.Closures {
 		afterFrom, beforeTo := !today.before(closure.From), !closure.To.before(today)
@@ -221,10 +225,10 @@ func (c *Calendar) OpensOn(d Date) bool {
 	if c == nil {
 		return true
 	}
-	windows, _ := c.day(d)
+	windows, _ := c.windowsOn(d)
 	return len(windows) > 0
 }
 
-// At gives the instant of a time of day, in seconds since midnight, on a date. One that is skipped when clocks go forward is that of the change; of one that
-// occurs twice, the first counts.
+// At returns the instant of a time of day, in seconds since midnight, on a date. A time skipped by daylight saving maps to the moment
+// of the switch; a repeated time maps to its first occurrence.
 func (c *Calendar) At(d Date, seconds int) time.Time { return d.at(seconds, c.Zone()) }

@@ -6,126 +6,129 @@ import (
 	"time"
 )
 
-// Metric names a clock.
+// Metric identifies what an SLA clock measures.
 type Metric string
 
-// The clocks. None hides another.
+// SLA metrics. Their clocks run independently.
 const (
 	FirstResponse Metric = "first_response" // from creation to the first public answer
 	NextUpdate    Metric = "next_update"    // from the oldest unanswered message of the customer to the next public answer
 	Resolution    Metric = "resolution"     // from creation to being resolved
 	Approval      Metric = "approval"       // from being submitted for approval to the decision
-	Agreement     Metric = "agreement"      // from being handed to a team or supplier with an agreement to leaving it
+	Agreement     Metric = "agreement"      // from assignment to a team or supplier with an OLA or contract until it is reassigned
 )
 
-// Metrics gives all clocks.
+// Metrics returns all SLA metrics.
 func Metrics() []Metric { return []Metric{FirstResponse, NextUpdate, Resolution, Approval, Agreement} }
 
-// Happening is what an event means to the clocks.
+// EventType is what an event means for the clocks.
 type Happening string
 
-// What may happen. Internal notes and automatic replies are no answers and are not handed in.
+// Event types. Internal notes and automatic replies are not answers, so they produce no event.
 const (
-	Created    Happening = "created"    // with the promise then in force
-	Retargeted Happening = "retargeted" // another priority, service or policy, with its promise
+	Created    Happening = "created"    // carries the targets in force at creation
+	Retargeted Happening = "retargeted" // the priority, service or policy changed; carries the new targets
 	Held       Happening = "held"
 	Resumed    Happening = "resumed"
-	Asked      Happening = "asked"     // a message of the customer
-	Answered   Happening = "answered"  // a public message or call of an agent
+	Asked      Happening = "asked"     // the customer sent a message
+	Answered   Happening = "answered"  // an agent replied publicly or called
 	Done       Happening = "done"      // resolved or closed
 	Withdrawn  Happening = "withdrawn" // cancelled: the clocks stop without being met
 	Reopened   Happening = "reopened"
 	Submitted  Happening = "submitted" // for approval
 	Judged     Happening = "judged"    // approved, rejected or withdrawn
-	Handed     Happening = "handed"    // to the Party, or to nobody
-	Fixed      Happening = "fixed"     // a person set when it is due, or released that
+	Handed     Happening = "handed"    // assigned to Party, or unassigned
+	Fixed      Happening = "fixed"     // a person set or cleared a manual due time
 )
 
-// Event is one fact in a ticket's life. The order in which events are handed in changes nothing: they are put in order by At, then Tie.
+// Event is one fact in a ticket's history. Events may be passed in any order, because they are sorted by At and then Tie.
 type Event struct {
 	At   time.Time
-	Tie  string // orders events of one instant, the same on every replica: the edit's id
+	Tie  string // the edit's id; orders simultaneous events identically on every replica
 	What Happening
-	// For Created and Retargeted: what is promised from now on, nil when nothing is, and the policy as history names it.
+	// For Created and Retargeted: the targets from now on (nil if there are none), the rule for running clocks, and the policy's name
+	// in the history.
 	Promise  *Promise
 	OnChange ChangeRule
 	Policy   string
-	// Then gives the promise and the policy's name as they were at an instant: clocks that stopped keep the version of then. Nil: they never changed.
+	// TargetsAt returns the targets and policy name as of a time, so that stopped clocks keep the version they ran under. It is nil if
+	// they never changed.
 	Then func(at time.Time) (*Promise, string)
 
-	// Agreed tells, for Handed, whether an agreement is with the party, which it may know by a former name. Nil: the names are equal.
+	// MatchesParty reports, for Assigned, whether an agreement is with the party, which it may know by a former name. If it is nil, the
+	// names must be equal.
 	Agreed func(*PartyTarget) bool
 
-	Party  string    // for Handed
-	Due    time.Time // for Fixed; zero: released
-	Reason string    // for Fixed
+	Party  string    // for Assigned
+	Due    time.Time // for DueOverridden; zero clears the override
+	Reason string    // for DueOverridden
 }
 
-// Condition is how a clock stands.
+// ClockStatus is the status of a clock.
 type Condition string
 
-// The conditions. A clock may be met and have a breach: it was late.
+// Clock statuses. A clock that was met late also has a breach.
 const (
 	Running Condition = "running"
 	Paused  Condition = "paused"
 	Met     Condition = "met"
-	// Cancelled is a clock that stopped without its goal: the ticket was cancelled, or was resolved without any response.
+	// Cancelled means that the clock stopped without being met: the ticket was cancelled, or was resolved without any response.
 	Cancelled Condition = "cancelled"
 )
 
-// stopped reports whether the clock has ended, met or not.
-func (c Condition) stopped() bool { return c == Met || c == Cancelled }
+// isStopped reports whether the clock has ended, met or not.
+func (c Condition) isStopped() bool { return c == Met || c == Cancelled }
 
-// Breach is one time that a target ran out. A later, softer target does not take it back.
+// Breach is one missed target. A later, more lenient target does not retract it.
 type Breach struct {
 	At     time.Time
 	Policy string
 	Target Target
 }
 
-// Clock is one clock of a ticket. NextUpdate has one for each time that a customer waited; the others have one.
+// Clock is one SLA clock of a ticket. FirstResponse and Resolution normally have one; the other metrics have one per cycle.
 type Clock struct {
 	Metric    Metric
-	Party     string // for Agreement: with whom, as the agreement names them
-	PartyName string // for Agreement: what they are called now
+	Party     string // for Agreement: the party's name in the agreement
+	PartyName string // for Agreement: the party's current name
 	Condition Condition
 	Start     time.Time
-	Deadline  Deadline      // under the promise now in force
+	Deadline  Deadline      // under the targets now in force
 	MetAt     time.Time     // zero unless Met
-	Elapsed   time.Duration // open time used, pauses left out
+	Elapsed   time.Duration // open time used, excluding pauses
 	Remaining time.Duration // open time left; negative once it is overdue
 	Breaches  []Breach
 }
 
-// Evaluate gives a ticket's clocks as they stand at now. It looks at nothing but its arguments, so events that arrive late simply
-// give another result: a breach that turns out untrue is then no longer in it.
+// Evaluate returns a ticket's clocks as of now. It depends only on its arguments, so an event that arrives late simply changes the
+// result and may remove a breach.
 func Evaluate(events []Event, now time.Time) ([]Clock, error) {
-	s := newStory(events, now)
+	s := newTimeline(events, now)
 	return s.clocks()
 }
 
-// Deadlines is Evaluate without the time that was used and is left, which takes longest to reckon.
+// Deadlines is like Evaluate but omits Elapsed and Remaining, which are the most expensive to compute.
 func Deadlines(events []Event, now time.Time) ([]Clock, error) {
-	s := newStory(events, now)
-	s.brief = true
+	s := newTimeline(events, now)
+	s.deadlinesOnly = true
 	return s.clocks()
 }
 
-func (s *story) clocks() ([]Clock, error) {
+func (s *timeline) clocks() ([]Clock, error) {
 	var clocks []Clock
 	for _, c := range s.cycles {
-		clock, promised, err := s.clock(c)
+		clock, targeted, err := s.evaluateCycle(c)
 		if err != nil {
 			return nil, err
 		}
-		if promised {
+		if targeted {
 			clocks = append(clocks, clock)
 		}
 	}
 	return clocks, nil
 }
 
-// Next gives the running clock that is due first, or false when none runs.
+// Next returns the running clock that is due first, or false if none is running.
 func Next(clocks []Clock) (Clock, bool) {
 	running := slices.DeleteFunc(slices.Clone(clocks), func(c Clock) bool { return c.Condition != Running })
 	if len(running) == 0 {
@@ -134,96 +137,96 @@ func Next(clocks []Clock) (Clock, bool) {
 	return slices.MinFunc(running, func(a, b Clock) int { return a.Deadline.Due.Compare(b.Deadline.Due) }), true
 }
 
-// NextDue gives when the running clock that is due first runs out, as Next tells it of what Evaluate gives; zero when none runs. It reckons nothing else: a
-// list asks it of every ticket.
+// NextDue returns the due time of the clock that Next would pick, or zero if none is running. It computes nothing else, because lists
+// call it for every ticket.
 func NextDue(events []Event, now time.Time) (time.Time, error) {
-	s := newStory(events, now)
-	s.brief = true
+	s := newTimeline(events, now)
+	s.deadlinesOnly = true
 	var first time.Time
 	for _, c := range s.cycles {
-		if !c.to.IsZero() || s.resting() {
+		if !c.to.IsZero() || s.isPaused() {
 			continue
 		}
-		clock, promised, err := s.clock(c)
+		clock, targeted, err := s.evaluateCycle(c)
 		if err != nil {
 			return time.Time{}, err
 		}
-		if due := clock.Deadline.Due; promised && (first.IsZero() || due.Before(first)) {
+		if due := clock.Deadline.Due; targeted && (first.IsZero() || due.Before(first)) {
 			first = due
 		}
 	}
 	return first, nil
 }
 
-// cycle is one run of a clock; to is zero while it goes on.
+// cycle is one run of a clock. to is zero while it is running.
 type cycle struct {
 	metric   Metric
 	party    party
 	from, to time.Time
-	unmet    bool // it ended without its goal
+	unmet    bool // it was cancelled, not met
 }
 
-// party is a team or supplier that has a ticket.
+// party is the team or supplier to which a ticket is assigned.
 type party struct {
-	name   string
-	agreed func(*PartyTarget) bool
+	name    string
+	matches func(*PartyTarget) bool
 }
 
-// nameIn gives the name by which a promise knows the party, or false when it has no agreement with it.
-func (p party) nameIn(promise *Promise) (string, bool) {
-	for i := 0; promise != nil && i < len(promise.Agreements); i++ {
-		if one := &promise.Agreements[i]; p.agreed == nil && one.Party == p.name || p.agreed != nil && p.agreed(one) {
-			return one.Party, true
+// agreementName returns the party's name in the agreements of a target set, or false if there is no agreement with it.
+func (p party) agreementName(targets *Promise) (string, bool) {
+	for i := 0; targets != nil && i < len(targets.Agreements); i++ {
+		if agreement := &targets.Agreements[i]; p.matches == nil && agreement.Party == p.name || p.matches != nil && p.matches(agreement) {
+			return agreement.Party, true
 		}
 	}
 	return "", false
 }
 
-// term is the time in which one promise was in force.
+// term is a period in which one target set was in force.
 type term struct {
 	from    time.Time
 	event   Event
 	initial bool
 }
 
-// story is a ticket's events sorted out for the clocks.
-type story struct {
-	now    time.Time
-	brief  bool // nothing but deadlines and breaches is asked for
-	cycles []cycle
-	terms  []term
-	pauses []Span
+// timeline is a ticket's events replayed into cycles, terms and pauses.
+type timeline struct {
+	now           time.Time
+	deadlinesOnly bool // skip Elapsed and Remaining
+	cycles        []cycle
+	terms         []term
+	pauses        []Span
 
-	paused     time.Time // since when, zero when not
-	held, done bool
-	withdrawn  bool
-	doneAt     time.Time
-	openCycles map[Metric]int // index into cycles
-	party      party          // who has the ticket now, by agreement or not
-	fixed      Event          // the last that set when it is due; without Due: none does
+	pausedSince time.Time // the start of the ongoing pause, or zero
+	held, done  bool
+	withdrawn   bool
+	doneAt      time.Time
+	openCycles  map[Metric]int // index into cycles
+	party       party          // the current party, whether or not it has an agreement
+	dueOverride Event          // the latest DueOverridden event; no override applies if its Due is zero
 }
 
-func newStory(events []Event, now time.Time) *story {
+func newTimeline(events []Event, now time.Time) *timeline {
 	ordered := slices.Clone(events)
 	slices.SortStableFunc(ordered, func(a, b Event) int {
 		return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.Tie, b.Tie), cmp.Compare(a.What, b.What))
 	})
-	s := &story{now: now, openCycles: map[Metric]int{}}
+	s := &timeline{now: now, openCycles: map[Metric]int{}}
 	for _, e := range ordered {
 		if !e.At.After(now) {
 			s.add(e)
 		}
 	}
-	if !s.paused.IsZero() {
-		s.pauses = append(s.pauses, Span{From: s.paused})
+	if !s.pausedSince.IsZero() {
+		s.pauses = append(s.pauses, Span{From: s.pausedSince})
 	}
-	if s.done { // a response that was never given is not owed any longer, unless the ticket is reopened
+	if s.done { // a missing first response is no longer due, unless the ticket is reopened
 		s.cancel(FirstResponse, s.doneAt)
 	}
 	return s
 }
 
-func (s *story) add(e Event) {
+func (s *timeline) add(e Event) {
 	switch e.What {
 	case Created:
 		s.terms = append(s.terms, term{from: e.At, event: e, initial: true})
@@ -242,7 +245,7 @@ func (s *story) add(e Event) {
 	case Answered:
 		s.end(FirstResponse, e.At)
 		s.end(NextUpdate, e.At)
-		s.keepInformed(e.At)
+		s.restartNextUpdate(e.At)
 	case Done:
 		s.done, s.doneAt = true, e.At
 		for _, m := range []Metric{NextUpdate, Resolution, Approval, Agreement} {
@@ -259,72 +262,72 @@ func (s *story) add(e Event) {
 	case Handed:
 		s.end(Agreement, e.At)
 		s.party = party{e.Party, e.Agreed}
-		s.handOver(e.At)
+		s.beginAgreement(e.At)
 	case Fixed:
-		s.fixed = e
+		s.dueOverride = e
 	}
-	s.pause(e.At)
+	s.updatePause(e.At)
 }
 
-// manner gives how the policy in force wants its clocks to run.
-func (s *story) manner() Manner {
+// options returns the clock options of the policy in force.
+func (s *timeline) options() Manner {
 	if n := len(s.terms); n > 0 && s.terms[n-1].event.Promise != nil {
 		return s.terms[n-1].event.Promise.Manner
 	}
 	return Manner{}
 }
 
-// keepInformed starts the next update anew where customers are told something even if they do not ask.
-func (s *story) keepInformed(at time.Time) {
-	if s.manner().KeepInformed && !s.done {
+// restartNextUpdate starts the next update clock if the policy requires updates even when the customer has not asked.
+func (s *timeline) restartNextUpdate(at time.Time) {
+	if s.options().KeepInformed && !s.done {
 		s.begin(NextUpdate, at)
 	}
 }
 
-func (s *story) handOver(at time.Time) {
+func (s *timeline) beginAgreement(at time.Time) {
 	if s.party.name != "" && !s.done {
 		s.begin(Agreement, at)
 	}
 }
 
-// withdraw stops every clock that still runs, without meeting it.
-func (s *story) withdraw(at time.Time) {
+// withdraw stops every running clock without meeting it.
+func (s *timeline) withdraw(at time.Time) {
 	s.done, s.doneAt, s.withdrawn = true, at, true
 	for _, m := range Metrics() {
 		s.cancel(m, at)
 	}
 }
 
-// reopen lets the resolution go on with the time that was left, or begins it anew.
-func (s *story) reopen(at time.Time) {
+// reopen resumes the resolution clock with the time that was left, or restarts it if the policy says so.
+func (s *timeline) reopen(at time.Time) {
 	s.done, s.withdrawn = false, false
 	if i, exists := s.openCycles[FirstResponse]; exists && s.cycles[i].unmet {
-		s.again(FirstResponse)
+		s.resume(FirstResponse)
 	}
-	if s.manner().AnewWhenReopened {
+	if s.options().AnewWhenReopened {
 		delete(s.openCycles, Resolution)
 		s.begin(Resolution, at)
 	} else {
-		s.again(Resolution)
+		s.resume(Resolution)
 	}
-	s.keepInformed(at)
-	s.handOver(at)
+	s.restartNextUpdate(at)
+	s.beginAgreement(at)
 }
 
-// pause opens or closes a pause when being held or done has changed.
-func (s *story) pause(at time.Time) {
-	resting := s.held || s.done
+// updatePause starts or ends a pause according to whether the ticket is on hold or done.
+func (s *timeline) updatePause(at time.Time) {
+	paused := s.held || s.done
 	switch {
-	case resting && s.paused.IsZero():
-		s.paused = at
-	case !resting && !s.paused.IsZero():
-		s.pauses = append(s.pauses, Span{s.paused, at})
-		s.paused = time.Time{}
+	case paused && s.pausedSince.IsZero():
+		s.pausedSince = at
+	case !paused && !s.pausedSince.IsZero():
+		s.pauses = append(s.pauses, Span{s.pausedSince, at})
+		s.pausedSince = time.Time{}
 	}
 }
 
-// begin starts a clock unless it runs.
-func (s *story) begin(m Metric, at time.Time) {
+// begin starts a cycle unless one is running. FirstResponse and Resolution start only once.
+func (s *timeline) begin(m Metric, at time.Time) {
 	once := m == FirstResponse || m == Resolution
 	if i, exists := s.openCycles[m]; exists && (once || s.cycles[i].to.IsZero()) {
 		return
@@ -337,19 +340,20 @@ func (s *story) begin(m Metric, at time.Time) {
 	s.cycles = append(s.cycles, begun)
 }
 
-func (s *story) end(m Metric, at time.Time) {
+func (s *timeline) end(m Metric, at time.Time) {
 	if i, exists := s.openCycles[m]; exists && s.cycles[i].to.IsZero() {
 		s.cycles[i].to = at
 	}
 }
 
-func (s *story) cancel(m Metric, at time.Time) {
+func (s *timeline) cancel(m Metric, at time.Time) {
 	if i, exists := s.openCycles[m]; exists && s.cycles[i].to.IsZero() {
 		s.cycles[i].to, s.cycles[i].unmet = at, true
 	}
 }
 
-func (s *story) again(m Metric) {
+// resume reopens the latest cycle of a metric.
+func (s *timeline) resume(m Metric) {
 	if i, exists := s.openCycles[m]; exists {
 		s.cycles[i].to, s.cycles[i].unmet = time.Time{}, false
 	}

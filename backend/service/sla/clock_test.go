@@ -7,7 +7,7 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-func promise(t testing.TB, c *sla.Calendar, response, update, resolution string) *sla.Promise {
+func targetSet(t testing.TB, c *sla.Calendar, response, update, resolution string) *sla.Promise {
 	p := &sla.Promise{Calendar: c}
 	for text, field := range map[string]*sla.Target{response: &p.FirstResponse, update: &p.NextUpdate, resolution: &p.Resolution} {
 		if text != "" {
@@ -36,14 +36,14 @@ func TestPriorityRaised(t *testing.T) {
 		sla.Retroactive: "2026-03-09 15:00", sla.RetroactiveIgnoringPauses: "2026-03-09 13:00", sla.Restart: "2026-03-09 17:00",
 	} {
 		events := []sla.Event{
-			{At: at(t, cal, "2026-03-09 09:00"), What: sla.Created, Promise: promise(t, cal, "", "", "24 hours"), Policy: "P3"},
+			{At: at(t, cal, "2026-03-09 09:00"), What: sla.Created, Promise: targetSet(t, cal, "", "", "24 hours"), Policy: "P3"},
 			{At: at(t, cal, "2026-03-09 10:00"), What: sla.Held},
 			{At: at(t, cal, "2026-03-09 12:00"), What: sla.Resumed},
 		}
 		before := clocks(t, events, at(t, cal, "2026-03-09 12:30"))[sla.Resolution]
 		sameInstant(t, "P3", before.Deadline.Due, at(t, cal, "2026-03-11 15:00"))
 		events = append(events, sla.Event{
-			At: at(t, cal, "2026-03-09 13:00"), What: sla.Retargeted, Promise: promise(t, cal, "", "", "4 hours"), OnChange: rule, Policy: "P1",
+			At: at(t, cal, "2026-03-09 13:00"), What: sla.Retargeted, Promise: targetSet(t, cal, "", "", "4 hours"), OnChange: rule, Policy: "P1",
 		})
 		after := clocks(t, events, at(t, cal, "2026-03-09 13:00"))[sla.Resolution]
 		sameInstant(t, string(rule), after.Deadline.Due, at(t, cal, want))
@@ -56,8 +56,8 @@ func TestPriorityRaised(t *testing.T) {
 func TestBreachStaysWhenTheTargetSoftens(t *testing.T) {
 	cal := calendars(t)["A"]
 	events := []sla.Event{
-		{At: at(t, cal, "2026-03-09 09:00"), What: sla.Created, Promise: promise(t, cal, "", "", "4 hours"), Policy: "P1"},
-		{At: at(t, cal, "2026-03-09 15:00"), What: sla.Retargeted, Promise: promise(t, cal, "", "", "24 hours"), OnChange: sla.Retroactive, Policy: "P3"},
+		{At: at(t, cal, "2026-03-09 09:00"), What: sla.Created, Promise: targetSet(t, cal, "", "", "4 hours"), Policy: "P1"},
+		{At: at(t, cal, "2026-03-09 15:00"), What: sla.Retargeted, Promise: targetSet(t, cal, "", "", "24 hours"), OnChange: sla.Retroactive, Policy: "P3"},
 	}
 	got := clocks(t, events, at(t, cal, "2026-03-10 09:00"))[sla.Resolution]
 	sameInstant(t, "new due", got.Deadline.Due, at(t, cal, "2026-03-11 13:00"))
@@ -73,8 +73,8 @@ func TestBreachStaysWhenTheTargetSoftens(t *testing.T) {
 func TestNewDueInThePastIsBreachedAtTheChange(t *testing.T) {
 	cal := calendars(t)["A"]
 	events := []sla.Event{
-		{At: at(t, cal, "2026-03-09 09:00"), What: sla.Created, Promise: promise(t, cal, "", "", "24 hours"), Policy: "P3"},
-		{At: at(t, cal, "2026-03-09 15:00"), What: sla.Retargeted, Promise: promise(t, cal, "", "", "4 hours"), Policy: "P1"},
+		{At: at(t, cal, "2026-03-09 09:00"), What: sla.Created, Promise: targetSet(t, cal, "", "", "24 hours"), Policy: "P3"},
+		{At: at(t, cal, "2026-03-09 15:00"), What: sla.Retargeted, Promise: targetSet(t, cal, "", "", "4 hours"), Policy: "P1"},
 	}
 	got := clocks(t, events, at(t, cal, "2026-03-09 15:30"))[sla.Resolution]
 	if len(got.Breaches) != 1 || got.Remaining != -150*time.Minute {
@@ -86,7 +86,7 @@ func TestNewDueInThePastIsBreachedAtTheChange(t *testing.T) {
 func TestFourClocksOfOneConversation(t *testing.T) {
 	cal := calendars(t)["A"]
 	events := []sla.Event{
-		{At: at(t, cal, "2026-03-09 16:30"), What: sla.Created, Promise: promise(t, cal, "1 hour", "4 hours", "16 hours")},
+		{At: at(t, cal, "2026-03-09 16:30"), What: sla.Created, Promise: targetSet(t, cal, "1 hour", "4 hours", "16 hours")},
 		{At: at(t, cal, "2026-03-09 17:00"), What: sla.Answered},
 		{At: at(t, cal, "2026-03-09 17:45"), What: sla.Asked},
 		{At: at(t, cal, "2026-03-10 09:00"), What: sla.Asked},
@@ -111,7 +111,7 @@ func TestFourClocksOfOneConversation(t *testing.T) {
 func TestReopenedGoesOnWithTheTimeLeft(t *testing.T) {
 	cal := calendars(t)["A"]
 	events := []sla.Event{
-		{At: at(t, cal, "2026-03-09 09:00"), What: sla.Created, Promise: promise(t, cal, "", "", "8 hours")},
+		{At: at(t, cal, "2026-03-09 09:00"), What: sla.Created, Promise: targetSet(t, cal, "", "", "8 hours")},
 		{At: at(t, cal, "2026-03-09 11:00"), What: sla.Done},
 	}
 	done := clocks(t, events, at(t, cal, "2026-03-09 16:00"))[sla.Resolution]
@@ -128,7 +128,7 @@ func TestReopenedGoesOnWithTheTimeLeft(t *testing.T) {
 
 func TestALateOfflineAnswerTakesABreachBack(t *testing.T) {
 	cal := calendars(t)["A"]
-	events := []sla.Event{{At: at(t, cal, "2026-03-10 09:00"), What: sla.Created, Promise: promise(t, cal, "1 hour", "", "")}}
+	events := []sla.Event{{At: at(t, cal, "2026-03-10 09:00"), What: sla.Created, Promise: targetSet(t, cal, "1 hour", "", "")}}
 	now := at(t, cal, "2026-03-10 15:00")
 	if got := clocks(t, events, now)[sla.FirstResponse]; len(got.Breaches) != 1 {
 		t.Fatalf("before the answer arrived: %+v", got.Breaches)
@@ -143,7 +143,7 @@ func TestALateOfflineAnswerTakesABreachBack(t *testing.T) {
 func TestHeldClockStandsStill(t *testing.T) {
 	cal := calendars(t)["A"]
 	events := []sla.Event{
-		{At: at(t, cal, "2026-03-09 09:00"), What: sla.Created, Promise: promise(t, cal, "", "", "8 hours")},
+		{At: at(t, cal, "2026-03-09 09:00"), What: sla.Created, Promise: targetSet(t, cal, "", "", "8 hours")},
 		{At: at(t, cal, "2026-03-09 11:00"), What: sla.Held},
 	}
 	for _, now := range []string{"2026-03-09 12:00", "2026-03-12 12:00"} {

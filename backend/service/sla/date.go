@@ -5,20 +5,20 @@ import (
 	"time"
 )
 
-// Date is a day of the calendar, without a zone.
+// Date is a calendar date without a time zone.
 type Date struct {
 	Year  int
 	Month time.Month
 	Day   int
 }
 
-// DateOf gives the local date of an instant.
+// DateOf returns the date of t in its own location.
 func DateOf(t time.Time) Date {
 	y, m, d := t.Date()
 	return Date{y, m, d}
 }
 
-// ParseDate reads "2026-04-03".
+// ParseDate parses a date such as "2026-04-03".
 func ParseDate(text string) (Date, error) {
 	t, err := time.Parse(time.DateOnly, text)
 	if err != nil {
@@ -27,45 +27,47 @@ func ParseDate(text string) (Date, error) {
 	return DateOf(t), nil
 }
 
-// String gives the date as "2026-04-03".
-func (d Date) String() string { return d.midnight().Format(time.DateOnly) }
+// String formats the date as "2026-04-03".
+func (d Date) String() string { return d.utcMidnight().Format(time.DateOnly) }
 
 // Add moves the date by days.
-func (d Date) Add(days int) Date { return DateOf(d.midnight().AddDate(0, 0, days)) }
+func (d Date) Add(days int) Date { return DateOf(d.utcMidnight().AddDate(0, 0, days)) }
 
-// AddMonths moves the date by months. Where that month is shorter, it is its last day.
+// AddMonths moves the date by months, clamping to the last day of a shorter month.
 func (d Date) AddMonths(months int) Date {
-	first := Date{d.Year, d.Month, 1}.midnight().AddDate(0, months, 0)
+	first := Date{d.Year, d.Month, 1}.utcMidnight().AddDate(0, months, 0)
 	last := first.AddDate(0, 1, -1).Day()
 	return Date{first.Year(), first.Month(), min(d.Day, last)}
 }
 
-// Midnight gives the instant at which the date begins in a zone.
+// Midnight returns the instant at which the date begins in a zone.
 func (d Date) Midnight(zone *time.Location) time.Time { return d.at(0, zone) }
 
-// DaysUntil gives how many days lie between two dates, below zero where the other one is earlier.
-func (d Date) DaysUntil(other Date) int { return int(other.midnight().Sub(d.midnight()).Hours() / 24) }
+// DaysUntil returns the number of days to other, which is negative if other is earlier.
+func (d Date) DaysUntil(other Date) int {
+	return int(other.utcMidnight().Sub(d.utcMidnight()).Hours() / 24)
+}
 
-// IsZero reports whether it is no date at all.
+// IsZero reports whether d is the zero value.
 func (d Date) IsZero() bool { return d == Date{} }
 
 // Before reports whether d is the earlier date.
-func (d Date) Before(other Date) bool { return d.midnight().Before(other.midnight()) }
+func (d Date) Before(other Date) bool { return d.utcMidnight().Before(other.utcMidnight()) }
 
-// Weekday gives the day of the week.
-func (d Date) Weekday() time.Weekday { return d.midnight().Weekday() }
+// Weekday returns the day of the week.
+func (d Date) Weekday() time.Weekday { return d.utcMidnight().Weekday() }
 
-func (d Date) midnight() time.Time { return time.Date(d.Year, d.Month, d.Day, 0, 0, 0, 0, time.UTC) }
+func (d Date) utcMidnight() time.Time { return time.Date(d.Year, d.Month, d.Day, 0, 0, 0, 0, time.UTC) }
 
-// at gives the instant at which a local clock in zone shows the time of day on the date; seconds may go beyond a day. A time that is
-// skipped when clocks go forward means the instant of the change; one that occurs twice means the first.
+// at returns the instant of a wall-clock time on the date in zone; seconds may exceed a day. A time skipped by daylight saving maps to
+// the moment of the switch; a repeated time maps to its first occurrence.
 func (d Date) at(seconds int, zone *time.Location) time.Time {
-	wanted := d.midnight().Add(time.Duration(seconds) * time.Second)
+	wanted := d.utcMidnight().Add(time.Duration(seconds) * time.Second)
 	y, m, day := wanted.Date()
 	h, min, s := wanted.Clock()
 	t := time.Date(y, m, day, h, min, s, 0, zone)
 	begin, end := t.ZoneBounds()
-	if shown := wall(t); !shown.Equal(wanted) {
+	if shown := wallClock(t); !shown.Equal(wanted) {
 		if shown.After(wanted) {
 			return begin
 		}
@@ -82,8 +84,8 @@ func (d Date) at(seconds int, zone *time.Location) time.Time {
 	return t
 }
 
-// wall gives what a local clock shows, as if it were UTC.
-func wall(t time.Time) time.Time {
+// wallClock returns the wall-clock reading of t, as if it were UTC.
+func wallClock(t time.Time) time.Time {
 	y, m, d := t.Date()
 	h, min, s := t.Clock()
 	return time.Date(y, m, d, h, min, s, 0, time.UTC)

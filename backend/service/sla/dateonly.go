@@ -9,8 +9,8 @@ import (
 // stored, but the instant reveals it, because UTC offsets from -10:00 to +13:45 span less than a day. Each date therefore owns a window of
 // 24 hours that is the same for all readers. frontend/src/lib/dateOnly.ts applies the same rule.
 const (
-	// usualLead is how long before midnight UTC a date's window opens.
-	usualLead = 13*time.Hour + 45*time.Minute
+	// defaultLead is how long before midnight UTC a date's window opens.
+	defaultLead = 13*time.Hour + 45*time.Minute
 	// Midnights at -11:00 and +14:00 coincide with those at +13:00 and -10:00 on another date. Readers there assume their own zone.
 	samoaLead, kiritimatiLead = 12*time.Hour + 45*time.Minute, 14 * time.Hour
 	// easternmost is the largest UTC offset whose midnight is stored as it is.
@@ -25,24 +25,25 @@ func windowLead(at time.Time, zone *time.Location) time.Duration {
 	case offset >= 14*time.Hour:
 		return kiritimatiLead
 	}
-	return usualLead
+	return defaultLead
 }
 
-// DateMeant returns the date that the stored value of a date-only field stands for. The reader's zone matters only at -11:00 and +14:00.
+// DateFromStored returns the date that the stored value of a date-only field stands for. The reader's zone matters only at -11:00 and
+// +14:00.
 func DateMeant(t time.Time, zone *time.Location) Date {
 	return DateOf(t.UTC().Add(windowLead(t, zone)))
 }
 
 // WindowStart returns the earliest stored value that stands for the date. Filters on date-only fields compare with it.
 func (d Date) WindowStart(zone *time.Location) time.Time {
-	return d.midnight().Add(-windowLead(d.midnight(), zone))
+	return d.utcMidnight().Add(-windowLead(d.utcMidnight(), zone))
 }
 
 // Stored returns the value to store for the date in a date-only field: its midnight in the site's zone, as earlier releases expect. Near
 // the date line the value moves by up to three hours, so that readers in every zone get the same date and it is never noon UTC.
 func (d Date) Stored(zone *time.Location) time.Time {
-	offset := d.midnight().Sub(d.Midnight(zone))
-	return d.midnight().Add(-min(max(offset, -9*time.Hour-30*time.Minute), easternmost)).In(zone)
+	offset := d.utcMidnight().Sub(d.Midnight(zone))
+	return d.utcMidnight().Add(-min(max(offset, -9*time.Hour-30*time.Minute), easternmost)).In(zone)
 }
 
 // StoredFrom returns the value to store when a client sends an instant for a date-only field. An instant with an offset means the date
@@ -53,7 +54,7 @@ func StoredFrom(at time.Time, site *time.Location) time.Time {
 		return DateOf(at).Stored(at.Location())
 	}
 	_, siteOffset := at.In(site).Zone()
-	if at.Equal(DateOf(at).midnight().Add(12*time.Hour)) && time.Duration(siteOffset)*time.Second <= easternmost {
+	if at.Equal(DateOf(at).utcMidnight().Add(12*time.Hour)) && time.Duration(siteOffset)*time.Second <= easternmost {
 		return DateOf(at).Stored(site)
 	}
 	if isMidnightSomewhere(at) {

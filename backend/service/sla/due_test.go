@@ -102,7 +102,7 @@ func TestWorkedPauses(t *testing.T) {
 func TestStepAtThreeQuarters(t *testing.T) {
 	cal := calendars(t)["A"]
 	pauses := []sla.Span{{From: at(t, cal, "2026-03-09 11:00"), To: at(t, cal, "2026-03-10 10:00")}}
-	got, err := sla.Step(cal, at(t, cal, "2026-03-09 09:00"), target(t, "8 hours"), pauses, 75)
+	got, err := sla.DueAtPercent(cal, at(t, cal, "2026-03-09 09:00"), target(t, "8 hours"), pauses, 75)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -130,7 +130,8 @@ func TestWorkingDaysClipToTheDay(t *testing.T) {
 	}
 }
 
-// A special day is about the windows that start on it: the night shift that began the evening before goes on, also into a day that is closed.
+// A special day affects only the windows that start on it. A night shift that began the evening before continues, even into a closed
+// day.
 func TestASpecialDayIsAboutWhatStartsOnIt(t *testing.T) {
 	night := sla.Window{Open: 22 * hour, Close: 30 * hour}
 	for _, c := range []struct {
@@ -265,7 +266,7 @@ func TestATargetThatIsNoneIsAnError(t *testing.T) {
 		if got, err := sla.Due(nil, time.Unix(0, 0), none, nil); err == nil {
 			t.Errorf("%+v is due at %s", none, got.Due)
 		}
-		if got, err := sla.Step(nil, time.Unix(0, 0), none, nil, 50); err == nil {
+		if got, err := sla.DueAtPercent(nil, time.Unix(0, 0), none, nil, 50); err == nil {
 			t.Errorf("half of %+v is due at %s", none, got.Due)
 		}
 	}

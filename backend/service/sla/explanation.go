@@ -6,49 +6,49 @@ import (
 	"time"
 )
 
-// usedMax bounds the windows that an explanation lists.
-const usedMax = 40
+// maxUsedSpans limits the spans that an explanation lists.
+const maxUsedSpans = 40
 
-// Explanation says how a due time came about.
+// Explanation records how a due time was computed.
 type Explanation struct {
-	Policy   string // the policy and its version, filled by whoever chose it
+	Policy   string // the policy and its version, set by the caller that chose it
 	Target   Target
 	Calendar string
 	Zone     string
 	Start    time.Time
-	Used     []Span    // the open time that counted, in order; the first usedMax
-	Omitted  int       // how many more there were
-	Skipped  []Skipped // dates that differed from the usual week
+	Used     []Span    // the open time that counted, in order; at most maxUsedSpans
+	Omitted  int       // the number of further spans
+	Skipped  []Skipped // dates that differed from the weekly hours
 	Pauses   []PausedTime
-	// FixedDue is the instant that a person set in the place of the one that follows from the rest, with the reason. Zero: nobody did.
+	// FixedDue is a manually set due time that replaces the computed one, and FixedReason its reason. It is zero if there is none.
 	FixedDue    time.Time
 	FixedReason string
 }
 
-// PausedTime is one pause and the open time that it took out.
+// PausedTime is one pause and the open time that it excluded.
 type PausedTime struct {
 	Span Span
-	Open time.Duration // of a pause that has not ended: so far, or zero where the present time is not known
+	Open time.Duration // for an ongoing pause, the time so far, or zero if the current time is unknown
 }
 
-func (e *Explanation) use(s Span) {
+func (e *Explanation) addUsed(s Span) {
 	if !s.From.Before(s.To) {
 		return
 	}
-	if len(e.Used) >= usedMax {
+	if len(e.Used) >= maxUsedSpans {
 		e.Omitted++
 		return
 	}
 	e.Used = append(e.Used, s)
 }
 
-func (e *Explanation) skip(s Skipped) {
+func (e *Explanation) addSkipped(s Skipped) {
 	if n := len(e.Skipped); n == 0 || e.Skipped[n-1] != s {
 		e.Skipped = append(e.Skipped, s)
 	}
 }
 
-// close drops what lies after the end and reckons the pauses before it.
+// close drops the special days after end and records the pauses before it.
 func (e *Explanation) close(c *Calendar, end time.Time, pauses []Span) {
 	lastDay := DateOf(end.In(c.Zone()))
 	for len(e.Skipped) > 0 && lastDay.Before(e.Skipped[len(e.Skipped)-1].Date) {
@@ -62,7 +62,7 @@ func (e *Explanation) close(c *Calendar, end time.Time, pauses []Span) {
 	}
 }
 
-// measurePauses counts the pauses up to the present, or up to the instant at which the clock stopped, which also ends them.
+// measurePauses measures ongoing pauses up to end. If the clock has stopped, it also ends them there.
 func (e *Explanation) measurePauses(c *Calendar, end time.Time, stopped bool) {
 	for i := range e.Pauses {
 		if p := &e.Pauses[i]; p.Span.To.IsZero() || p.Span.To.After(end) {
@@ -74,7 +74,7 @@ func (e *Explanation) measurePauses(c *Calendar, end time.Time, stopped bool) {
 	}
 }
 
-// String tells the explanation in a few lines, times in the calendar's zone.
+// String formats the explanation in a few lines, with times in the calendar's zone.
 func (e Explanation) String() string {
 	const layout = "Mon 2006-01-02 15:04"
 	zone := e.Start.Location()

@@ -6,7 +6,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// FieldDate gives the day that a field names; zero where it is empty.
+// FieldDate returns the date in a date-only field, or zero if it is empty.
 func FieldDate(state *record.State, field string, zone *time.Location) Date {
 	value := state.Shown(field)
 	if len(value) == 0 {

@@ -28,7 +28,7 @@ func date(t testing.TB, text string) sla.Date {
 	return d
 }
 
-// weekdays gives the same windows to Monday to Friday, or to all seven days.
+// weekdays returns a week with the same windows on Monday to Friday, or on all seven days.
 func weekdays(all bool, windows ...sla.Window) [7][]sla.Window {
 	var week [7][]sla.Window
 	for day := range week {
@@ -57,7 +57,7 @@ func calendar(t testing.TB, rules sla.Rules) *sla.Calendar {
 	return c
 }
 
-// calendars gives the calendars of the worked cases by their names there. A+ is A with 2026-05-25 not yet closed.
+// calendars returns the example calendars by name. A+ is A without the holiday on 2026-05-25.
 func calendars(t testing.TB) map[string]*sla.Calendar {
 	berlin, day := zone(t, "Europe/Berlin"), sla.Window{Open: 8 * hour, Close: 18 * hour}
 	closed := closedOn(t, "2026-04-03", "2026-04-06", "2026-05-01", "2026-05-14", "2026-12-25")
@@ -78,7 +78,7 @@ func calendars(t testing.TB) map[string]*sla.Calendar {
 	}
 }
 
-// at reads a local time of the calendar.
+// at parses a local time in the calendar's zone.
 func at(t testing.TB, c *sla.Calendar, text string) time.Time {
 	t.Helper()
 	when, err := time.ParseInLocation("2006-01-02 15:04", text, c.Zone())

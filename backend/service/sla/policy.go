@@ -2,28 +2,28 @@ package sla
 
 import "slices"
 
-// ChangeRule says what a change of priority or service does to a running clock.
+// ChangeRule defines what happens to a running clock when the priority or service changes.
 type ChangeRule string
 
-// The rules.
+// Change rules.
 const (
-	// Retroactive reckons from the start again, pauses left out, as if the new target had been there all along.
+	// Retroactive recomputes from the start, excluding pauses, as if the new target had always applied.
 	Retroactive ChangeRule = "retroactive"
-	// RetroactiveIgnoringPauses reckons from the start again and counts the pauses before the change.
+	// RetroactiveIgnoringPauses recomputes from the start and counts earlier pauses as elapsed time.
 	RetroactiveIgnoringPauses ChangeRule = "retroactive, ignoring pauses"
-	// Restart starts anew at the change.
+	// Restart restarts the clock at the moment of the edit.
 	Restart ChangeRule = "restart"
 )
 
-// ChangeRules gives all rules as they stand in files.
+// ChangeRules returns all rules as written in configuration files.
 func ChangeRules() []string {
 	return []string{string(Retroactive), string(RetroactiveIgnoringPauses), string(Restart)}
 }
 
-// Promise is what a policy promises for one priority.
+// TargetSet holds a policy's SLA targets for one priority.
 type Promise struct {
 	Priority      string
-	Calendar      *Calendar // nil: open all the time
+	Calendar      *Calendar // nil means always open
 	FirstResponse Target
 	NextUpdate    Target
 	Resolution    Target
@@ -32,7 +32,7 @@ type Promise struct {
 	Manner        Manner
 }
 
-// PartyTarget is what a team or a supplier has agreed to: how long it may have a ticket.
+// PartyTarget is how long a team or supplier may hold a ticket under its OLA or underpinning contract.
 type PartyTarget struct {
 	File     string // the configuration file that defines it
 	Party    string
@@ -40,18 +40,18 @@ type PartyTarget struct {
 	Target   Target
 }
 
-// Manner is how a policy wants its clocks to run.
+// ClockOptions define how a policy's clocks run.
 type Manner struct {
-	// KeepInformed starts the next update anew with each answer, not only when the customer asks.
+	// KeepInformed restarts the next update clock with each answer, not only when the customer writes.
 	KeepInformed bool
-	// AnewWhenReopened gives a reopened ticket the whole time again, not what was left.
+	// RestartOnReopen gives a reopened ticket the full time again instead of what was left.
 	AnewWhenReopened bool
-	// ApprovalState is the state in which a ticket waits for the decision that Approval is for.
+	// ApprovalState is the state in which the Approval clock runs.
 	ApprovalState string
 	Steps         []Reminder
 }
 
-// For gives the promise for one clock, and the calendar that it is reckoned by.
+// TargetFor returns the target for one metric, and its calendar. party selects the agreement.
 func (p *Promise) For(m Metric, party string) (Target, *Calendar) {
 	switch m {
 	case FirstResponse:
@@ -71,28 +71,28 @@ func (p *Promise) For(m Metric, party string) (Target, *Calendar) {
 	return Target{}, nil
 }
 
-// Policy is a service level: what is promised for tickets of a kind.
+// Policy is an SLA: the targets for tickets of one kind.
 type Policy struct {
 	Key      string
 	Label    string
-	Kind     string // of the tickets that it is for
-	Default  bool   // for tickets whose service names no policy
+	Kind     string // the kind of ticket that it applies to
+	Default  bool   // applies to tickets whose service names no policy
 	OnChange ChangeRule
 	Promises []Promise
 }
 
-// Policies are the service levels of a configuration, in the order of their keys.
+// Policies are the SLAs of a configuration, sorted by key.
 type Policies []Policy
 
-// Remind reports whether some policy has steps on the way of its clocks.
+// HasReminders reports whether any policy has reminder steps.
 func (ps Policies) Remind() bool {
 	return slices.ContainsFunc(ps, func(p Policy) bool {
-		return slices.ContainsFunc(p.Promises, func(promise Promise) bool { return len(promise.Manner.Steps) > 0 })
+		return slices.ContainsFunc(p.Promises, func(targets Promise) bool { return len(targets.Manner.Steps) > 0 })
 	})
 }
 
-// Choose gives the policy and the promise for a ticket: the policy that its service names, if that is for this kind, else the kind's
-// default one. It reports false when nothing is promised.
+// Choose returns the policy and targets for a ticket: the policy that its service names, if that is for this kind, or else the kind's
+// default. It returns false if there are no targets for the priority.
 func (ps Policies) Choose(kind, named, priority string) (*Policy, *Promise, bool) {
 	at := slices.IndexFunc(ps, func(p Policy) bool { return p.Kind == kind && p.Key == named })
 	if at < 0 {
@@ -101,10 +101,10 @@ func (ps Policies) Choose(kind, named, priority string) (*Policy, *Promise, bool
 	if at < 0 {
 		return nil, nil, false
 	}
-	promises := ps[at].Promises
-	for i := range promises {
-		if promises[i].Priority == priority {
-			return &ps[at], &promises[i], true
+	sets := ps[at].Promises
+	for i := range sets {
+		if sets[i].Priority == priority {
+			return &ps[at], &sets[i], true
 		}
 	}
 	return nil, nil, false

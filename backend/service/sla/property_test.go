@@ -113,7 +113,7 @@ func TestTheOrderOfArrivalChangesNothing(t *testing.T) {
 	cal := calendars(t)["A"]
 	first := at(t, cal, "2026-03-09 09:00")
 	rapid.Check(t, func(t *rapid.T) {
-		events := drawStory(cal, first).Draw(t, "story")
+		events := drawEvents(cal, first).Draw(t, "story")
 		now := first.Add(time.Duration(rapid.IntRange(0, 5000).Draw(t, "now")) * time.Minute)
 		want, err := sla.Evaluate(events, now)
 		if err != nil {
@@ -129,8 +129,8 @@ func TestTheOrderOfArrivalChangesNothing(t *testing.T) {
 	})
 }
 
-// drawStory draws a ticket's life: its creation, and up to a dozen things that happen to it.
-func drawStory(cal *sla.Calendar, first time.Time) *rapid.Generator[[]sla.Event] {
+// drawEvents generates a ticket's history: its creation and up to a dozen further events.
+func drawEvents(cal *sla.Calendar, first time.Time) *rapid.Generator[[]sla.Event] {
 	return rapid.Custom(func(t *rapid.T) []sla.Event {
 		happenings := []sla.Happening{sla.Retargeted, sla.Held, sla.Resumed, sla.Asked, sla.Answered, sla.Done, sla.Reopened,
 			sla.Submitted, sla.Judged, sla.Handed, sla.Fixed}
@@ -162,7 +162,7 @@ func TestNextDueIsWhatTheClocksSay(t *testing.T) {
 	cal := calendars(t)["A"]
 	first := at(t, cal, "2026-03-09 09:00")
 	rapid.Check(t, func(t *rapid.T) {
-		events := drawStory(cal, first).Draw(t, "events")
+		events := drawEvents(cal, first).Draw(t, "events")
 		now := first.Add(time.Duration(rapid.IntRange(0, 5000).Draw(t, "now")) * time.Minute)
 		clocks, err := sla.Evaluate(events, now)
 		if err != nil {

@@ -8,23 +8,23 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// Reminder is a step on the way of a clock at which somebody is to take notice: when a share of the time is used up, or some time before or after it is due.
+// Reminder is an escalation step of a clock. It triggers at a percentage of the target, or at an offset from the due time.
 type Reminder struct {
 	Metric  Metric
-	Percent int           // 1–1000; zero where Offset counts
-	Offset  time.Duration // of the due instant; negative: before it
+	Percent int           // 1–1000; zero if Offset applies
+	Offset  time.Duration // from the due time; negative means before it
 }
 
-// UsualReminders are the steps of a policy that names none of its own.
+// DefaultReminders returns the steps for a policy that defines none.
 func UsualReminders() []Reminder {
-	var usual []Reminder
+	var defaults []Reminder
 	for _, percent := range []int{50, 75, 90, 100} {
-		usual = append(usual, Reminder{Metric: Resolution, Percent: percent})
+		defaults = append(defaults, Reminder{Metric: Resolution, Percent: percent})
 	}
-	return usual
+	return defaults
 }
 
-// String gives the step as ParseReminder reads it.
+// String formats the step in the form that ParseReminder accepts.
 func (r Reminder) String() string {
 	switch {
 	case r.Percent > 0:
@@ -35,13 +35,13 @@ func (r Reminder) String() string {
 	return strconv.Itoa(int(r.Offset/time.Minute)) + " minutes after"
 }
 
-// ParseReminder reads "75%", "30 minutes before" or "2 hours after".
+// ParseReminder parses "75%", "30 minutes before" or "2 hours after".
 func ParseReminder(metric Metric, text string) (Reminder, error) {
-	wrong := fault.Newf(fault.Invalid, "sla.ParseReminder", "%q is not a step like 75%%, 30 minutes before or 2 hours after.", text)
+	invalid := fault.Newf(fault.Invalid, "sla.ParseReminder", "%q is not a step like 75%%, 30 minutes before or 2 hours after.", text)
 	if number, isPercent := strings.CutSuffix(strings.ReplaceAll(text, " ", ""), "%"); isPercent {
 		percent, err := strconv.Atoi(number)
 		if err != nil || percent < 1 || percent > 1000 {
-			return Reminder{}, wrong
+			return Reminder{}, invalid
 		}
 		return Reminder{Metric: metric, Percent: percent}, nil
 	}
@@ -50,7 +50,7 @@ func ParseReminder(metric Metric, text string) (Reminder, error) {
 	target, err := ParseTarget(length)
 	open, timed := target.openTime()
 	if err != nil || !timed || before == after {
-		return Reminder{}, wrong
+		return Reminder{}, invalid
 	}
 	if before {
 		open = -open
@@ -58,34 +58,35 @@ func ParseReminder(metric Metric, text string) (Reminder, error) {
 	return Reminder{Metric: metric, Offset: open}, nil
 }
 
-// Reached is a step that a clock has come to.
+// Reached is a reminder step that a clock has reached, and when.
 type Reached struct {
 	Clock    Clock
 	Reminder Reminder
 	At       time.Time
 }
 
-// Reminders gives the steps that running clocks have reached by now, and when the next one comes; zero: none does. Offsets are plain time, as people plan it.
+// Reminders returns the steps that running clocks have reached by now, and when the next one is due (zero if never). Offsets are in
+// elapsed time, not open time, because that is how people plan.
 func Reminders(events []Event, now time.Time) (reached []Reached, next time.Time, err error) {
-	s := newStory(events, now)
-	s.brief = true
-	manner := s.manner()
-	if len(manner.Steps) == 0 || s.resting() {
+	s := newTimeline(events, now)
+	s.deadlinesOnly = true
+	options := s.options()
+	if len(options.Steps) == 0 || s.isPaused() {
 		return nil, time.Time{}, nil
 	}
 	for _, c := range s.cycles {
 		if !c.to.IsZero() {
 			continue
 		}
-		clock, promised, err := s.clock(c)
+		clock, targeted, err := s.evaluateCycle(c)
 		if err != nil {
 			return nil, time.Time{}, err
 		}
-		for _, step := range manner.Steps {
-			if !promised || step.Metric != clock.Metric {
+		for _, step := range options.Steps {
+			if !targeted || step.Metric != clock.Metric {
 				continue
 			}
-			at, err := s.stepAt(&clock, step)
+			at, err := s.reminderTime(&clock, step)
 			if err != nil {
 				return nil, time.Time{}, err
 			}
@@ -99,7 +100,7 @@ func Reminders(events []Event, now time.Time) (reached []Reached, next time.Time
 	return reached, next, nil
 }
 
-func (s *story) stepAt(clock *Clock, step Reminder) (time.Time, error) {
+func (s *timeline) reminderTime(clock *Clock, step Reminder) (time.Time, error) {
 	if step.Percent == 0 {
 		return clock.Deadline.Due.Add(step.Offset), nil
 	}
@@ -109,7 +110,7 @@ func (s *story) stepAt(clock *Clock, step Reminder) (time.Time, error) {
 	}
 	t := s.terms[len(s.terms)-1]
 	target, calendar := t.event.Promise.For(clock.Metric, clock.Party)
-	start, pauses := s.basis(clock.Start, t)
-	reached, err := Step(calendar, start, target, pauses, step.Percent)
+	start, pauses := s.startAndPauses(clock.Start, t)
+	reached, err := DueAtPercent(calendar, start, target, pauses, step.Percent)
 	return reached.Due, err
 }

@@ -8,25 +8,26 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// horizonYears bounds how far ahead a due time is searched.
+// horizonYears limits how far ahead a due time is searched for.
 const horizonYears = 100
 
-// Span is the time [From, To).
+// Span is the interval [From, To).
 type Span struct {
 	From, To time.Time
 }
 
 func (s Span) length() time.Duration { return s.To.Sub(s.From) }
 
-// Skipped is a date on which a window of the week did not open as usual.
+// Skipped is a date on which the weekly hours did not apply.
 type Skipped struct {
 	Date Date
 	Name string
-	Open bool // at other hours; else closed
+	Open bool // true if it was open at other hours, false if it was closed
 }
 
-// open yields the calendar's open spans after from, in order, none overlapping another; skipped, unless nil, hears of special dates.
-func (c *Calendar) open(from time.Time, skipped func(Skipped)) iter.Seq[Span] {
+// openSpans yields the calendar's open spans after from, in order and without overlaps. It calls skipped, if not nil, for each special
+// date.
+func (c *Calendar) openSpans(from time.Time, skipped func(Skipped)) iter.Seq[Span] {
 	return func(yield func(Span) bool) {
 		if c == nil {
 			yield(Span{from, from.AddDate(horizonYears, 0, 0)})
@@ -36,12 +37,12 @@ func (c *Calendar) open(from time.Time, skipped func(Skipped)) iter.Seq[Span] {
 		last := first.Add(horizonYears * 366)
 		covered := from
 		for date := first.Add(-1); date.Before(last); date = date.Add(1) {
-			windows, special := c.day(date)
+			windows, special := c.windowsOn(date)
 			if special != "" && skipped != nil && !date.Before(first) {
 				skipped(Skipped{date, special, len(windows) > 0})
 			}
 			for _, w := range windows {
-				span := Span{later(c.at(date, w.Open), covered), c.at(date, w.Close)}
+				span := Span{maxTime(c.cachedAt(date, w.Open), covered), c.cachedAt(date, w.Close)}
 				if !span.From.Before(span.To) {
 					continue
 				}
@@ -56,49 +57,49 @@ func (c *Calendar) open(from time.Time, skipped func(Skipped)) iter.Seq[Span] {
 
 // OpenAt reports whether the calendar is open at an instant.
 func (c *Calendar) OpenAt(t time.Time) bool {
-	for span := range c.open(t, nil) {
+	for span := range c.openSpans(t, nil) {
 		return span.From.Equal(t)
 	}
 	return false
 }
 
-// NextOpen gives the first open instant at or after t.
+// NextOpen returns the first open instant at or after t.
 func (c *Calendar) NextOpen(t time.Time) (time.Time, error) {
-	for span := range c.open(t, nil) {
+	for span := range c.openSpans(t, nil) {
 		return span.From, nil
 	}
-	return time.Time{}, neverDue()
+	return time.Time{}, neverDueError()
 }
 
-// between yields the open spans of [from, to), cut to it.
-func (c *Calendar) between(from, to time.Time) iter.Seq[Span] {
+// openSpansBetween yields the open spans clipped to [from, to).
+func (c *Calendar) openSpansBetween(from, to time.Time) iter.Seq[Span] {
 	return func(yield func(Span) bool) {
 		if !from.Before(to) {
 			return
 		}
-		for span := range c.open(from, nil) {
-			if !span.From.Before(to) || !yield(Span{span.From, earlier(span.To, to)}) {
+		for span := range c.openSpans(from, nil) {
+			if !span.From.Before(to) || !yield(Span{span.From, minTime(span.To, to)}) {
 				return
 			}
 		}
 	}
 }
 
-// SpansBetween gives the open spans of [from, to), cut to it.
+// SpansBetween returns the open spans clipped to [from, to).
 func (c *Calendar) SpansBetween(from, to time.Time) []Span {
-	return slices.Collect(c.between(from, to))
+	return slices.Collect(c.openSpansBetween(from, to))
 }
 
-// OpenBetween gives the open time in [from, to); zero when to is not after from.
+// OpenBetween returns the open time in [from, to), or zero if to is not after from.
 func (c *Calendar) OpenBetween(from, to time.Time) time.Duration {
 	var total time.Duration
-	for span := range c.between(from, to) {
+	for span := range c.openSpansBetween(from, to) {
 		total += span.length()
 	}
 	return total
 }
 
-func neverDue() error {
+func neverDueError() error {
 	return fault.Newf(
 		fault.Invalid,
 		"sla.Due",
@@ -107,24 +108,24 @@ func neverDue() error {
 	)
 }
 
-func later(a, b time.Time) time.Time {
+func maxTime(a, b time.Time) time.Time {
 	if a.Before(b) {
 		return b
 	}
 	return a
 }
 
-func earlier(a, b time.Time) time.Time {
+func minTime(a, b time.Time) time.Time {
 	if b.Before(a) {
 		return b
 	}
 	return a
 }
 
-// Upcoming gives the next spans in which the calendar is open, at most count; the first may have begun.
+// Upcoming returns up to count open spans from the given time. The first may already be in progress.
 func (c *Calendar) Upcoming(from time.Time, count int) []Span {
 	var next []Span
-	for span := range c.open(from, nil) {
+	for span := range c.openSpans(from, nil) {
 		if next = append(next, Span{span.From.In(c.Zone()), span.To.In(c.Zone())}); len(next) >= count {
 			break
 		}

@@ -14,7 +14,7 @@ func TestAPauseIsCountedOnlyUpToNowOrTheStopOfItsClock(t *testing.T) {
 	nextWeek := held.AddDate(0, 0, 7)
 	for _, resolution := range []string{"4 hours", "5 working days", "5 working days, end of day"} {
 		start := []sla.Event{
-			{At: created, What: sla.Created, Promise: promise(t, cal, "2 hours", "", resolution)}, {At: held, What: sla.Held},
+			{At: created, What: sla.Created, Promise: targetSet(t, cal, "2 hours", "", resolution)}, {At: held, What: sla.Held},
 		}
 		for name, c := range map[string]struct {
 			then    []sla.Event
@@ -41,7 +41,7 @@ func TestCancellingMeetsNoTargetAndKeepsEarlierResults(t *testing.T) {
 		return sla.Event{At: at(t, cal, "2026-03-09 "+wall), What: what}
 	}
 	created := event("09:00", sla.Created)
-	created.Promise = promise(t, cal, "1 hour", "", "4 hours")
+	created.Promise = targetSet(t, cal, "1 hour", "", "4 hours")
 	for name, c := range map[string]struct {
 		events               []sla.Event
 		response, resolution sla.Condition

@@ -9,33 +9,33 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// Unit says what a target counts. It is never left open: "1 day" means different things to different people.
+// Unit is the unit of a target. It is always explicit, because "1 day" means different things to different people.
 type Unit string
 
-// The units.
+// Units of a target.
 const (
 	Minutes         Unit = "minutes"                  // of open time
 	Hours           Unit = "hours"                    // of open time
 	WorkingDays     Unit = "working days"             // until the same time of day
 	WorkingDayEnds  Unit = "working days, end of day" // until closing
-	targetAmountMax      = 100_000
+	maxTargetAmount      = 100_000
 )
 
-// Units gives all units as they stand in files.
+// Units returns all units as written in configuration files.
 func Units() []string {
 	return []string{string(Minutes), string(Hours), string(WorkingDays), string(WorkingDayEnds)}
 }
 
-// Target is how long something may take. The zero Target means that nothing is promised.
+// Target is an SLA target: how long something may take. The zero value means no target.
 type Target struct {
 	Amount int
 	Unit   Unit
 }
 
-// IsZero reports whether nothing is promised.
+// IsZero reports whether there is no target.
 func (t Target) IsZero() bool { return t.Amount == 0 }
 
-// String gives the target as ParseTarget reads it.
+// String formats the target in the form that ParseTarget accepts.
 func (t Target) String() string {
 	if t.IsZero() {
 		return "none"
@@ -49,12 +49,12 @@ func (t Target) String() string {
 	return strconv.Itoa(t.Amount) + " " + unit
 }
 
-// ParseTarget reads "30 minutes", "4 hours", "2 working days" or "1 working day, end of day". A number alone is refused.
+// ParseTarget parses "30 minutes", "4 hours", "2 working days" or "1 working day, end of day". A number without a unit is rejected.
 func ParseTarget(text string) (Target, error) {
 	const op = "sla.ParseTarget"
 	number, rest, _ := strings.Cut(strings.TrimSpace(text), " ")
 	amount, err := strconv.Atoi(number)
-	if err != nil || amount < 1 || amount > targetAmountMax {
+	if err != nil || amount < 1 || amount > maxTargetAmount {
 		return Target{}, fault.Newf(fault.Invalid, op, "%q is not a target like \"4 hours\".", text)
 	}
 	unit := strings.Join(strings.Fields(rest), " ")
@@ -70,15 +70,15 @@ func ParseTarget(text string) (Target, error) {
 	return Target{}, fault.Newf(fault.Invalid, op, "The target %q has an unknown unit.", text)
 }
 
-// check refuses a target that promises nothing or counts in no known unit.
-func (t Target) check() error {
-	if t.Amount < 1 || t.Amount > targetAmountMax || !slices.Contains(Units(), string(t.Unit)) {
+// validate rejects a target whose amount is out of range or whose unit is unknown.
+func (t Target) validate() error {
+	if t.Amount < 1 || t.Amount > maxTargetAmount || !slices.Contains(Units(), string(t.Unit)) {
 		return fault.Newf(fault.Invalid, "sla.Due", "%d %q is not a target.", t.Amount, t.Unit)
 	}
 	return nil
 }
 
-// openTime gives the open time that the target stands for, or false when it counts working days.
+// openTime returns the target as a duration of open time, or false if it counts working days.
 func (t Target) openTime() (time.Duration, bool) {
 	switch t.Unit {
 	case Minutes:

@@ -1,4 +1,4 @@
-// Package task defines tasks: what has to be done for another record, by whom and until when.
+// Package task defines tasks: units of work that belong to another record, with an assignee, a due date, prerequisites and an order.
 package task
 
 import (
@@ -8,29 +8,29 @@ import (
 	"holdfast/backend/engine/workflow"
 )
 
-// Task is the name of the kind.
+// Task is the record kind.
 const Task = "task"
 
-// Names of the fields that rules and lists refer to, beside those of its traits.
+// Field names, in addition to those of the traits.
 const (
-	FieldFor   = "task_for"   // the record that it belongs to, of any kind
-	FieldPlace = "task_place" // where somebody put it among the other tasks of that record; see Place
-	FieldAfter = "task_after" // the tasks that have to be done before it
-	FieldPart  = "task_part"  // what it is done among: "Test", "Training"
-	// FieldCompulsory marks a task without which the record does not go on where its life cycle asks for that; see workflow.State.
+	FieldFor   = "task_for"   // the parent record, of any kind
+	FieldPlace = "task_place" // the manually set sort key among the parent's tasks; see Position
+	FieldAfter = "task_after" // the prerequisite tasks
+	FieldPart  = "task_part"  // the phase that it belongs to, such as "Test" or "Training"
+	// FieldCompulsory marks a task that must be done before the parent enters a state that requires it; see workflow.State.
 	FieldCompulsory = "task_compulsory"
 )
 
 // States of a task.
 const (
-	Waiting = "waiting" // for the tasks before it
+	Waiting = "waiting" // waiting for its prerequisites
 	Open    = "open"
 	Done    = "done"
-	Failed  = "failed" // it was tried, and somebody has to see to it
+	Failed  = "failed" // it was attempted and needs attention
 	Dropped = "dropped"
 )
 
-// Kinds gives the definitions of this area.
+// Kinds returns the record kinds of this package.
 func Kinds() []record.Kind {
 	return []record.Kind{trait.Compose(record.Kind{
 		Name: Task, Label: "Task", Prefix: "TSK", Title: trait.FieldTitle, Like: "ticket",
@@ -44,7 +44,7 @@ func Kinds() []record.Kind {
 	}, trait.Numbered, trait.Titled, trait.Staged, trait.Staffed, trait.Dated, trait.Discussed, trait.Linked, trait.Movable)}
 }
 
-// Lifecycles gives the states of a task and the steps between them.
+// Workflows returns the workflow of a task.
 func Lifecycles() []workflow.Definition {
 	return []workflow.Definition{{
 		Kind: Task,

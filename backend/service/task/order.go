@@ -8,14 +8,14 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Place is where a task stands among those of its record: the instant at which it was made, in microseconds, until somebody moves it between two others. So a
-// new one comes last, and what two people add or move apart has one order everywhere.
+// Position is a task's sort key among its siblings. It is the creation time in microseconds until somebody moves the task between two
+// others. New tasks therefore come last, and tasks that two people add or move offline have the same order everywhere.
 type Place struct {
 	Task record.ID
 	At   int64
 }
 
-// PlaceOf gives where a task stands.
+// PositionOf returns the position of a task.
 func PlaceOf(state *record.State) Place {
 	at := state.Shown(FieldPlace).AsInteger()
 	if at == 0 {
@@ -24,18 +24,18 @@ func PlaceOf(state *record.State) Place {
 	return Place{state.ID, at}
 }
 
-// Compare puts places in order.
+// Compare orders positions, breaking ties by task id.
 func Compare(a, b Place) int {
 	return cmp.Or(cmp.Compare(a.At, b.At), bytes.Compare(a.Task[:], b.Task[:]))
 }
 
-// step is how far apart tasks are put where nothing else says it: a second.
-const step = 1_000_000
+// positionGap is the default distance between positions: one second.
+const positionGap = 1_000_000
 
-// Move gives the places that change when a task is put before another one, or last where there is no such task. places are in order. It is the moved one alone,
-// unless its new neighbours leave no room between them.
-func Move(places []Place, moved, before record.ID) []Place {
-	others := slices.DeleteFunc(slices.Clone(places), func(p Place) bool { return p.Task == moved })
+// Move returns the positions that change when a task is moved before another one, or to the end if there is no such task. positions
+// must be sorted. Only the moved task changes, unless there is no room between its new neighbours.
+func Move(positions []Place, moved, before record.ID) []Place {
+	others := slices.DeleteFunc(slices.Clone(positions), func(p Place) bool { return p.Task == moved })
 	to := slices.IndexFunc(others, func(p Place) bool { return p.Task == before })
 	if to < 0 {
 		to = len(others)
@@ -44,21 +44,21 @@ func Move(places []Place, moved, before record.ID) []Place {
 	case len(others) == 0:
 		return nil
 	case to == len(others):
-		return []Place{{moved, others[to-1].At + step}}
+		return []Place{{moved, others[to-1].At + positionGap}}
 	case to == 0:
-		return []Place{{moved, others[0].At - step}}
+		return []Place{{moved, others[0].At - positionGap}}
 	}
 	left := others[to-1].At
 	if room := others[to].At - left; room > 1 {
 		return []Place{{moved, left + room/2}}
 	}
-	changed := []Place{{moved, left + step}}
-	last := left + step
+	changed := []Place{{moved, left + positionGap}}
+	last := left + positionGap
 	for _, other := range others[to:] {
 		if other.At > last {
 			break
 		}
-		last += step
+		last += positionGap
 		changed = append(changed, Place{other.Task, last})
 	}
 	return changed

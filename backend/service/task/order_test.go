@@ -12,7 +12,7 @@ import (
 
 func id(n int) record.ID { return record.ID{15: byte(n)} }
 
-// Whatever is moved wherever, it stands there afterwards and all others keep their order.
+// After any move, the task is at its new position and all others keep their order.
 func TestAMovedTaskStandsWhereItWasPut(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		count := rapid.IntRange(1, 6).Draw(t, "tasks")

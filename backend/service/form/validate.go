@@ -7,36 +7,36 @@ import (
 	"holdfast/backend/core/finding"
 )
 
-// Check gives what is wrong with a form.
+// Validate returns the defects of a form definition.
 func (f *Form) Check() []finding.Finding {
-	c := checker{before: map[string]*Question{}}
+	c := validator{before: map[string]*Question{}}
 	for i := range f.Questions {
-		c.question(fmt.Sprintf("questions[%d]", i), &f.Questions[i])
+		c.checkQuestion(fmt.Sprintf("questions[%d]", i), &f.Questions[i])
 	}
 	if f.Approval != nil {
 		for i, group := range f.Approval.Groups {
-			c.condition(fmt.Sprintf("approval.groups[%d]", i), group.When)
+			c.checkCondition(fmt.Sprintf("approval.groups[%d]", i), group.When)
 		}
 	}
 	var tasks []string
 	for i := range f.Tasks {
-		c.task(fmt.Sprintf("tasks[%d]", i), &f.Tasks[i], tasks)
+		c.checkTask(fmt.Sprintf("tasks[%d]", i), &f.Tasks[i], tasks)
 		tasks = append(tasks, f.Tasks[i].Key)
 	}
 	return c.found
 }
 
-// checker collects what is wrong, and knows the questions that it has come by.
-type checker struct {
+// validator collects findings and remembers the questions that it has seen.
+type validator struct {
 	before map[string]*Question
 	found  []finding.Finding
 }
 
-func (c *checker) add(path, format string, args ...any) {
+func (c *validator) add(path, format string, args ...any) {
 	c.found = append(c.found, finding.Finding{Path: path, What: fmt.Sprintf(format, args...)})
 }
 
-func (c *checker) question(path string, q *Question) {
+func (c *validator) checkQuestion(path string, q *Question) {
 	if c.before[q.Key] != nil {
 		c.add(path+".key", "%q is asked twice.", q.Key)
 	}
@@ -46,11 +46,11 @@ func (c *checker) question(path string, q *Question) {
 	if q.Max != 0 && q.Max < q.Min {
 		c.add(path+".max", "The largest number is smaller than the smallest.")
 	}
-	c.condition(path, q.When)
+	c.checkCondition(path, q.When)
 	c.before[q.Key] = q
 }
 
-func (c *checker) condition(path string, when map[string][]string) {
+func (c *validator) checkCondition(path string, when map[string][]string) {
 	for key, answers := range when {
 		other := c.before[key]
 		if other == nil {
@@ -65,8 +65,8 @@ func (c *checker) condition(path string, when map[string][]string) {
 	}
 }
 
-// task is checked against the keys of those before it: so no task waits for one that waits for it.
-func (c *checker) task(path string, t *Task, before []string) {
+// checkTask checks a task against the keys of the earlier ones. Allowing only earlier prerequisites rules out cycles.
+func (c *validator) checkTask(path string, t *Task, before []string) {
 	if slices.Contains(before, t.Key) {
 		c.add(path+".key", "There are two tasks with the key %q.", t.Key)
 	}
@@ -75,5 +75,5 @@ func (c *checker) task(path string, t *Task, before []string) {
 			c.add(fmt.Sprintf("%s.after[%d]", path, i), "No task before this one has the key %q.", key)
 		}
 	}
-	c.condition(path, t.When)
+	c.checkCondition(path, t.When)
 }

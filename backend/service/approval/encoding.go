@@ -10,7 +10,7 @@ import (
 	"holdfast/backend/engine/trait"
 )
 
-// Names in the map of an entry of a round, of its groups, and of a vote.
+// Keys in the maps of a round, its groups and a vote.
 const (
 	itemTurn      = "turn"
 	itemUntil     = "until"
@@ -28,13 +28,13 @@ const (
 	itemYes       = "yes"
 )
 
-// Entry gives the value that a record keeps of a round.
+// Encode returns the stored form of a round.
 func (r *Round) Entry() record.Value {
 	groups := map[string]record.Value{}
 	for i, group := range r.Groups {
-		groups[place(i)] = record.Named(map[string]record.Value{
+		groups[indexKey(i)] = record.Named(map[string]record.Value{
 			itemLabel: record.Text(group.Label), itemQuorum: record.Text(string(group.Quorum)), itemAdvisory: record.Flag(group.Advisory),
-			itemSeats: refList(group.Seats),
+			itemSeats: encodeRefs(group.Seats),
 		})
 	}
 	named := map[string]record.Value{itemTurn: record.Integer(r.Turn), itemRequester: record.Ref(r.Requester), itemGroups: record.Named(groups)}
@@ -45,38 +45,40 @@ func (r *Round) Entry() record.Value {
 		named[itemUntil] = record.Instant(r.Until)
 	}
 	if len(r.Continues) > 0 {
-		named[itemContinues] = refList(r.Continues)
+		named[itemContinues] = encodeRefs(r.Continues)
 	}
 	return record.Named(named)
 }
 
-func refList(ids []record.ID) record.Value {
+func encodeRefs(ids []record.ID) record.Value {
 	named := map[string]record.Value{}
 	for i, id := range ids {
-		named[place(i)] = record.Ref(id)
+		named[indexKey(i)] = record.Ref(id)
 	}
 	return record.Named(named)
 }
 
-func refsIn(list record.Value) (ids []record.ID) {
-	for _, value := range inOrder(list.AsNamed()) {
+func decodeRefs(list record.Value) (ids []record.ID) {
+	for _, value := range listValues(list.AsNamed()) {
 		ids = append(ids, value.AsRef())
 	}
 	return ids
 }
 
-// place names the places of a list in their order.
-func place(i int) string { return fmt.Sprintf("%04d", i) }
+// indexKey returns the map key for position i of a list. The keys sort in list order.
+func indexKey(i int) string { return fmt.Sprintf("%04d", i) }
 
-func inOrder(named map[string]record.Value) []record.Value {
+// listValues returns the values of a map keyed by indexKey, in order.
+func listValues(named map[string]record.Value) []record.Value {
 	values := make([]record.Value, 0, len(named))
 	for i := range len(named) {
-		values = append(values, named[place(i)])
+		values = append(values, named[indexKey(i)])
 	}
 	return values
 }
 
-// RoundOn gives the newest round of a record, or nil when nobody was ever asked. The newest is the one that was agreed last, whatever time its edit bears.
+// CurrentRound returns the latest round of a record, or nil if approval was never requested. The latest is the one committed last,
+// regardless of its edit's timestamp.
 func RoundOn(state *record.State) *Round {
 	var newest *Round
 	for _, item := range state.Fields[trait.FieldApprovals].Items {
@@ -87,7 +89,7 @@ func RoundOn(state *record.State) *Round {
 	return newest
 }
 
-// RoundCalled gives one round of a record, or nil.
+// RoundByID returns the round of a record with the given id, or nil.
 func RoundCalled(state *record.State, id record.ID) *Round {
 	for i := range state.Fields[trait.FieldApprovals].Items {
 		if item := &state.Fields[trait.FieldApprovals].Items[i]; item.ID == id {
@@ -97,27 +99,27 @@ func RoundCalled(state *record.State, id record.ID) *Round {
 	return nil
 }
 
-// RoundIn reads the round in an entry.
+// DecodeRound decodes a stored round.
 func RoundIn(id record.ID, entry record.Value) *Round {
 	named := entry.AsNamed()
 	round := &Round{ID: id, Turn: named[itemTurn].AsInteger(), Requester: named[itemRequester].AsRef(), Filer: named[itemFiler].AsRef()}
-	round.Continues = refsIn(named[itemContinues])
+	round.Continues = decodeRefs(named[itemContinues])
 	if until := named[itemUntil]; len(until) > 0 {
 		round.Until = until.AsInstant()
 	}
-	for _, value := range inOrder(named[itemGroups].AsNamed()) {
-		round.Groups = append(round.Groups, groupOf(value.AsNamed()))
+	for _, value := range listValues(named[itemGroups].AsNamed()) {
+		round.Groups = append(round.Groups, decodeGroup(value.AsNamed()))
 	}
 	return round
 }
 
-func groupOf(named map[string]record.Value) Group {
+func decodeGroup(named map[string]record.Value) Group {
 	group := Group{Label: named[itemLabel].AsText(), Quorum: Quorum(named[itemQuorum].AsText()), Advisory: named[itemAdvisory].AsFlag()}
-	group.Seats = refsIn(named[itemSeats])
+	group.Seats = decodeRefs(named[itemSeats])
 	return group
 }
 
-// Entry gives the value that a record keeps of a vote. Who gave it and when is said by its edit.
+// Encode returns the stored form of a vote. The voter and time are those of the edit that stores it.
 func (v *Vote) Entry() record.Value {
 	named := map[string]record.Value{
 		itemRound: record.Ref(v.Round), itemSeat: record.Ref(v.Seat), itemYes: record.Flag(v.Yes), trait.ItemText: record.Text(v.Reason),
@@ -128,7 +130,7 @@ func (v *Vote) Entry() record.Value {
 	return record.Named(named)
 }
 
-// VoteIn reads a vote; by and at are those of its edit.
+// DecodeVote decodes a stored vote. by and at are the author and time of its edit.
 func VoteIn(value record.Value, by record.ID, at clock.Stamp) Vote {
 	named := value.AsNamed()
 	return Vote{
@@ -137,7 +139,7 @@ func VoteIn(value record.Value, by record.ID, at clock.Stamp) Vote {
 	}
 }
 
-// VotesOn gives all votes on a record, in the order of their time.
+// VotesOn returns all votes on a record in chronological order.
 func VotesOn(state *record.State) []Vote {
 	items := state.Fields[trait.FieldVotes].Items
 	votes := make([]Vote, 0, len(items))

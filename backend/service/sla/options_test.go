@@ -8,28 +8,28 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// story is a ticket's life in calendar A, each line a time and what happened then.
-type story struct {
+// scenario builds a ticket's events in calendar A.
+type scenario struct {
 	t      testing.TB
 	cal    *sla.Calendar
 	events []sla.Event
 }
 
-func begun(t testing.TB, when string, p *sla.Promise) *story {
+func newScenario(t testing.TB, when string, p *sla.Promise) *scenario {
 	cal := calendars(t)["A"]
 	p.Calendar = cal
-	s := &story{t: t, cal: cal}
+	s := &scenario{t: t, cal: cal}
 	return s.then(when, sla.Event{What: sla.Created, Promise: p, Policy: "P3"})
 }
 
-func (s *story) then(when string, e sla.Event) *story {
+func (s *scenario) then(when string, e sla.Event) *scenario {
 	e.At = at(s.t, s.cal, when)
 	s.events = append(s.events, e)
 	return s
 }
 
-// all gives the clocks of one metric as they stand at a time.
-func (s *story) all(m sla.Metric, when string) []sla.Clock {
+// all returns the clocks of one metric as of a time.
+func (s *scenario) all(m sla.Metric, when string) []sla.Clock {
 	s.t.Helper()
 	list, err := sla.Evaluate(s.events, at(s.t, s.cal, when))
 	if err != nil {
@@ -38,7 +38,7 @@ func (s *story) all(m sla.Metric, when string) []sla.Clock {
 	return slices.DeleteFunc(list, func(c sla.Clock) bool { return c.Metric != m })
 }
 
-func (s *story) only(m sla.Metric, when string) sla.Clock {
+func (s *scenario) only(m sla.Metric, when string) sla.Clock {
 	s.t.Helper()
 	found := s.all(m, when)
 	if len(found) != 1 {
@@ -47,7 +47,7 @@ func (s *story) only(m sla.Metric, when string) sla.Clock {
 	return found[0]
 }
 
-func (s *story) due(what string, c sla.Clock, want string) {
+func (s *scenario) wantDue(what string, c sla.Clock, want string) {
 	s.t.Helper()
 	sameInstant(s.t, what, c.Deadline.Due, at(s.t, s.cal, want))
 }
@@ -56,7 +56,7 @@ func hours(n int) sla.Target { return sla.Target{Amount: n, Unit: sla.Hours} }
 
 func TestKeptInformedTheNextUpdateRunsFromEachAnswer(t *testing.T) {
 	for _, informed := range []bool{false, true} {
-		s := begun(t, "2026-03-09 09:00", &sla.Promise{NextUpdate: hours(4), Manner: sla.Manner{KeepInformed: informed}})
+		s := newScenario(t, "2026-03-09 09:00", &sla.Promise{NextUpdate: hours(4), Manner: sla.Manner{KeepInformed: informed}})
 		s.then("2026-03-09 10:00", sla.Event{What: sla.Answered}).then("2026-03-09 11:00", sla.Event{What: sla.Answered})
 		clocks := s.all(sla.NextUpdate, "2026-03-09 12:00")
 		if !informed {
@@ -68,24 +68,24 @@ func TestKeptInformedTheNextUpdateRunsFromEachAnswer(t *testing.T) {
 		if len(clocks) != 2 || clocks[0].Condition != sla.Met {
 			t.Fatalf("clocks %+v", clocks)
 		}
-		s.due("the next update", clocks[1], "2026-03-09 15:00")
+		s.wantDue("the next update", clocks[1], "2026-03-09 15:00")
 		s.then("2026-03-09 11:30", sla.Event{What: sla.Asked})
-		s.due("a question later on does not move it", s.all(sla.NextUpdate, "2026-03-09 12:00")[1], "2026-03-09 15:00")
+		s.wantDue("a question later on does not move it", s.all(sla.NextUpdate, "2026-03-09 12:00")[1], "2026-03-09 15:00")
 	}
 }
 
 func TestAReopenedTicketBeginsAnewWherePolicySaysSo(t *testing.T) {
-	s := begun(t, "2026-03-09 09:00", &sla.Promise{Resolution: hours(8), Manner: sla.Manner{AnewWhenReopened: true}})
+	s := newScenario(t, "2026-03-09 09:00", &sla.Promise{Resolution: hours(8), Manner: sla.Manner{AnewWhenReopened: true}})
 	s.then("2026-03-09 11:00", sla.Event{What: sla.Done}).then("2026-03-10 09:00", sla.Event{What: sla.Reopened})
 	clocks := s.all(sla.Resolution, "2026-03-10 10:00")
 	if len(clocks) != 2 || clocks[0].Condition != sla.Met || clocks[1].Remaining != 7*time.Hour {
 		t.Fatalf("clocks %+v", clocks)
 	}
-	s.due("the new cycle", clocks[1], "2026-03-10 17:00")
+	s.wantDue("the new cycle", clocks[1], "2026-03-10 17:00")
 }
 
 func TestApprovalHasAClockOfItsOwn(t *testing.T) {
-	s := begun(t, "2026-03-09 09:00", &sla.Promise{Resolution: hours(24), Approval: hours(2)})
+	s := newScenario(t, "2026-03-09 09:00", &sla.Promise{Resolution: hours(24), Approval: hours(2)})
 	s.then("2026-03-09 10:00", sla.Event{What: sla.Submitted})
 	waiting, err := sla.Evaluate(s.events, at(t, s.cal, "2026-03-09 11:00"))
 	if err != nil {
@@ -96,15 +96,15 @@ func TestApprovalHasAClockOfItsOwn(t *testing.T) {
 	}
 	s.then("2026-03-09 11:30", sla.Event{What: sla.Judged})
 	judged := s.only(sla.Approval, "2026-03-09 17:00")
-	s.due("the decision", judged, "2026-03-09 12:00")
+	s.wantDue("the decision", judged, "2026-03-09 12:00")
 	if judged.Condition != sla.Met || judged.Elapsed != 90*time.Minute || len(judged.Breaches) > 0 {
 		t.Errorf("decided: %+v", judged)
 	}
-	s.due("the resolution is not touched", s.only(sla.Resolution, "2026-03-09 17:00"), "2026-03-11 13:00")
+	s.wantDue("the resolution is not touched", s.only(sla.Resolution, "2026-03-09 17:00"), "2026-03-11 13:00")
 }
 
 func TestATeamHasTheTimeThatItAgreedTo(t *testing.T) {
-	s := begun(t, "2026-03-09 09:00", &sla.Promise{Resolution: hours(24)})
+	s := newScenario(t, "2026-03-09 09:00", &sla.Promise{Resolution: hours(24)})
 	s.events[0].Promise.Agreements = []sla.PartyTarget{
 		{Party: "network", Calendar: s.cal, Target: hours(3)}, {Party: "carrier", Target: hours(10)},
 	}
@@ -124,12 +124,12 @@ func TestATeamHasTheTimeThatItAgreedTo(t *testing.T) {
 }
 
 func TestADueTimeSetByHandHoldsUntilItIsReleased(t *testing.T) {
-	s := begun(t, "2026-03-09 09:00", &sla.Promise{Resolution: hours(4)})
+	s := newScenario(t, "2026-03-09 09:00", &sla.Promise{Resolution: hours(4)})
 	friday := at(t, s.cal, "2026-03-13 12:00")
 	s.then("2026-03-09 10:00", sla.Event{What: sla.Fixed, Due: friday, Reason: "The part comes on Thursday"})
 	s.then("2026-03-09 11:00", sla.Event{What: sla.Retargeted, Promise: &sla.Promise{Calendar: s.cal, Resolution: hours(2)}})
 	held := s.only(sla.Resolution, "2026-03-10 09:00")
-	s.due("set by hand", held, "2026-03-13 12:00")
+	s.wantDue("set by hand", held, "2026-03-13 12:00")
 	if len(held.Breaches) > 0 || held.Deadline.Explanation.FixedReason != "The part comes on Thursday" {
 		t.Errorf("held: %+v", held)
 	}
@@ -137,12 +137,12 @@ func TestADueTimeSetByHandHoldsUntilItIsReleased(t *testing.T) {
 		t.Errorf("late: %+v", late.Breaches)
 	}
 	s.then("2026-03-10 10:00", sla.Event{What: sla.Fixed})
-	s.due("released", s.only(sla.Resolution, "2026-03-10 11:00"), "2026-03-09 11:00")
+	s.wantDue("released", s.only(sla.Resolution, "2026-03-10 11:00"), "2026-03-09 11:00")
 }
 
 func TestStoppedClocksKeepTheVersionOfThen(t *testing.T) {
 	now := &sla.Promise{FirstResponse: hours(1), Resolution: hours(8)}
-	s := begun(t, "2026-03-09 09:00", now)
+	s := newScenario(t, "2026-03-09 09:00", now)
 	before := &sla.Promise{Calendar: s.cal, FirstResponse: hours(4), Resolution: hours(24)}
 	published := at(t, s.cal, "2026-03-09 13:00")
 	s.events[0].Then = func(when time.Time) (*sla.Promise, string) {
@@ -153,11 +153,11 @@ func TestStoppedClocksKeepTheVersionOfThen(t *testing.T) {
 	}
 	s.then("2026-03-09 12:00", sla.Event{What: sla.Answered})
 	answered := s.only(sla.FirstResponse, "2026-03-09 14:00")
-	s.due("the answer", answered, "2026-03-09 13:00")
+	s.wantDue("the answer", answered, "2026-03-09 13:00")
 	if answered.Deadline.Explanation.Policy != "version 1" || len(answered.Breaches) > 0 {
 		t.Errorf("answered in time by the version of then: %+v", answered)
 	}
-	s.due("what is open is reckoned anew", s.only(sla.Resolution, "2026-03-09 14:00"), "2026-03-09 17:00")
+	s.wantDue("what is open is reckoned anew", s.only(sla.Resolution, "2026-03-09 14:00"), "2026-03-09 17:00")
 }
 
 func TestStepsOnTheWay(t *testing.T) {
@@ -169,10 +169,10 @@ func TestStepsOnTheWay(t *testing.T) {
 		}
 		steps = append(steps, step)
 	}
-	s := begun(t, "2026-03-09 09:00", &sla.Promise{Resolution: hours(8), Manner: sla.Manner{Steps: steps}})
+	s := newScenario(t, "2026-03-09 09:00", &sla.Promise{Resolution: hours(8), Manner: sla.Manner{Steps: steps}})
 	s.then("2026-03-09 11:00", sla.Event{What: sla.Held}).then("2026-03-10 10:00", sla.Event{What: sla.Resumed})
 	for _, c := range []struct{ now, next, last string }{
-		{"2026-03-09 10:00", "2026-03-09 13:00", ""}, // not paused yet: half of it would be at one
+		{"2026-03-09 10:00", "2026-03-09 13:00", ""}, // not paused yet: 50% would be reached at 13:00
 		{"2026-03-10 11:00", "2026-03-10 12:00", ""},
 		{"2026-03-10 14:00", "2026-03-10 15:30", "75%"},
 		{"2026-03-10 16:30", "2026-03-10 17:00", "30 minutes before"},

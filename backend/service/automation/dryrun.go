@@ -9,16 +9,16 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// Rehearse gives when a rule would have had something to do on a record, from the record's history and up to now. What the rule itself would have changed, and
-// what would have followed from that, is left out. caller is the field that says who asked.
+// DryRun replays a record's history up to now and returns when a rule would have fired. The rule's own effects and their consequences
+// are not simulated. requesterField names the field that holds the requester.
 func Rehearse(
-	rule *Rule, kind *record.Kind, rows []record.Change, caller string, refers func(record.ID, string) bool, now time.Time,
+	rule *Rule, kind *record.Kind, rows []record.Change, requesterField string, refers func(record.ID, string) bool, now time.Time,
 ) []time.Time {
 	var times []time.Time
-	says := map[string][]record.Value{}
-	value := func(field string) []record.Value { return says[field] }
-	var touched clock.Stamp // by a person, last
-	quietUntil := func(next clock.Stamp) {
+	values := map[string][]record.Value{}
+	value := func(field string) []record.Value { return values[field] }
+	var touched clock.Stamp // when a person last edited the record
+	checkQuiet := func(next clock.Stamp) {
 		if touched == 0 || !slices.Contains(rule.On, Quiet) || !rule.Fires(kind, &Moment{Quiet: true, Value: value}, refers) {
 			return
 		}
@@ -38,11 +38,11 @@ func Rehearse(
 		}
 		person := edit[0].Author != (record.ID{})
 		if person {
-			quietUntil(edit[0].At)
+			checkQuiet(edit[0].At)
 		}
-		moment := &Moment{Created: len(says) == 0 && touched == 0, Value: value}
+		moment := &Moment{Created: len(values) == 0 && touched == 0, Value: value}
 		for i := range edit {
-			moment.hear(kind, &edit[i], says, caller)
+			moment.applyRow(kind, &edit[i], values, requesterField)
 		}
 		if rule.Fires(kind, moment, refers) {
 			times = append(times, edit[0].At.Time())
@@ -51,12 +51,12 @@ func Rehearse(
 			touched = edit[0].At
 		}
 	}
-	quietUntil(clock.At(now))
+	checkQuiet(clock.At(now))
 	return times
 }
 
-// hear takes in one row of a history.
-func (m *Moment) hear(kind *record.Kind, row *record.Change, says map[string][]record.Value, caller string) {
+// applyRow applies one history row to the field values and notes in the moment what happened.
+func (m *Moment) applyRow(kind *record.Kind, row *record.Change, values map[string][]record.Value, requesterField string) {
 	definition, known := kind.Field(row.Field)
 	if !known {
 		return
@@ -65,25 +65,26 @@ func (m *Moment) hear(kind *record.Kind, row *record.Change, says map[string][]r
 		if row.Field != "replies" || row.Author == (record.ID{}) {
 			return
 		}
-		if who := says[caller]; len(who) == 1 && who[0].AsRef() == row.Author {
+		if who := values[requesterField]; len(who) == 1 && who[0].AsRef() == row.Author {
 			m.Answered = true
 		} else {
 			m.Replied = true
 		}
 		return
 	}
-	before := says[row.Field]
-	after := said(row.To)
+	before := values[row.Field]
+	after := valueList(row.To)
 	if definition.Rule == record.RuleSet {
 		after = slices.DeleteFunc(slices.Clone(before), row.From.Equal)
-		after = append(after, said(row.To)...)
+		after = append(after, valueList(row.To)...)
 	}
-	if says[row.Field] = after; !slices.EqualFunc(before, after, record.Value.Equal) {
+	if values[row.Field] = after; !slices.EqualFunc(before, after, record.Value.Equal) {
 		m.Changed = append(m.Changed, row.Field)
 	}
 }
 
-func said(value record.Value) []record.Value {
+// valueList returns a list with the value, or nil if the value is empty.
+func valueList(value record.Value) []record.Value {
 	if len(value) == 0 {
 		return nil
 	}

@@ -2,14 +2,14 @@ package automation
 
 import "strings"
 
-// Placeholders are the words in braces that a text may say of its record.
+// Placeholders returns the names that a text may use in braces to refer to its record.
 func Placeholders() []string { return []string{"caller", "service", "number", "title", "me"} }
 
-// Fill puts what named gives in place of the words in braces. What is not known leaves no gap.
+// ExpandPlaceholders replaces each placeholder with the value that named returns. An empty value also removes the space before it.
 func Fill(text string, named func(placeholder string) string) string {
 	var pairs []string
-	for _, one := range Placeholders() {
-		word, value := "{"+one+"}", named(one)
+	for _, name := range Placeholders() {
+		word, value := "{"+name+"}", named(name)
 		if value == "" {
 			pairs = append(pairs, " "+word, "")
 		}

@@ -1,0 +1,63 @@
+package form
+
+import (
+	"slices"
+
+	"holdfast/backend/service/approval"
+)
+
+// firstYearMonths is the number of monthly payments that count towards an approval threshold.
+const firstYearMonths = 12
+
+// Approvers returns the approval policy for a request, or nil if it needs no approval. Groups are filtered by the answers and the price
+// only while text, the request's visible description, still matches the answers. Otherwise all groups apply.
+func (f *Filled) Approvers(text string) *approval.Policy {
+	if f.form.Approval == nil || len(f.Wrong) > 0 || f.Text != text && f.unescaped != text {
+		return f.form.Approval
+	}
+	return f.ApproversSoFar()
+}
+
+// ApproversSoFar returns the approval policy for the answers given so far, while the form is still being filled in.
+func (f *Filled) ApproversSoFar() *approval.Policy {
+	if f.form.Approval == nil {
+		return nil
+	}
+	cost := f.Price.Once + firstYearMonths*f.Price.Monthly
+	policy := *f.form.Approval
+	policy.Groups = slices.DeleteFunc(slices.Clone(policy.Groups), func(group approval.Asked) bool {
+		return !conditionsMet(group.When, f.Given) || group.Over > 0 && cost <= group.Over
+	})
+	return &policy
+}
+
+// FulfilmentTasks returns the tasks that the answers call for. The dependants of an omitted task inherit its prerequisites. If the
+// answers are invalid or unknown, it returns all tasks.
+func (f *Filled) Work() []Task {
+	var work []Task
+	instead := map[string][]string{} // the prerequisites that replace each omitted task
+	for _, task := range f.form.Tasks {
+		var after []string
+		for _, key := range task.After {
+			waits, omitted := instead[key]
+			if !omitted {
+				waits = []string{key}
+			}
+			for _, prerequisite := range waits {
+				if !slices.Contains(after, prerequisite) {
+					after = append(after, prerequisite)
+				}
+			}
+		}
+		if len(f.Wrong) == 0 && !conditionsMet(task.When, f.Given) {
+			instead[task.Key] = after
+			continue
+		}
+		task.After, task.Label, task.Description = after, f.expand(task.Label), f.expand(task.Description)
+		work = append(work, task)
+	}
+	return work
+}
+
+// CompletionMessage returns the message for the requester when all tasks are done, or "" if the form has none.
+func (f *Filled) Done() string { return f.expand(f.form.Done) }

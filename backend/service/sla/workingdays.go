@@ -1,0 +1,103 @@
+package sla
+
+import "time"
+
+// workingDays computes a target in working days. It is due that many working days after the day on which the clock starts, either at
+// the same time of day (clipped to that day's windows) or at closing. Pauses postpone it by the open time that they cover.
+func (r *dueCalculator) workingDays(target Target) (Deadline, error) {
+	start, err := r.calendar.NextOpen(r.explanation.Start)
+	if err != nil {
+		return Deadline{}, err
+	}
+	day, err := r.calendar.workingDayAfter(r.calendar.workingDayOf(start), target.Amount, r.explanation.addSkipped)
+	if err != nil {
+		return Deadline{}, err
+	}
+	due := r.calendar.closingTime(day)
+	if target.Unit == WorkingDays {
+		due = r.calendar.sameTimeOn(start, day)
+	}
+	r.explanation.addUsed(Span{start, due})
+	return r.postponeByPauses(start, due)
+}
+
+// postponeByPauses moves a due time by the open time of the pauses before it, including pauses that the move itself brings before it.
+func (r *dueCalculator) postponeByPauses(start, due time.Time) (Deadline, error) {
+	if r.hasOngoingPauseBefore(due) {
+		r.explanation.close(r.calendar, due, r.pauses)
+		return Deadline{Paused: true, Explanation: r.explanation}, nil
+	}
+	lost := r.calendar.OpenBetween(start, due) - Elapsed(r.calendar, start, due, r.pauses)
+	if lost == 0 {
+		return r.finish(due), nil
+	}
+	return r.advance(due, lost)
+}
+
+// workingDayOf returns the start date of the window that contains an open instant.
+func (c *Calendar) workingDayOf(open time.Time) Date {
+	date := DateOf(open.In(c.Zone()))
+	if c == nil {
+		return date
+	}
+	before := date.Add(-1)
+	windows, _ := c.windowsOn(before)
+	for _, w := range windows {
+		if c.cachedAt(before, w.Close).After(open) {
+			return before
+		}
+	}
+	return date
+}
+
+// workingDayAfter returns the n-th date after day on which a window starts.
+func (c *Calendar) workingDayAfter(day Date, n int, skipped func(Skipped)) (Date, error) {
+	if c == nil {
+		return day.Add(n), nil
+	}
+	for range horizonYears * 366 {
+		day = day.Add(1)
+		windows, special := c.windowsOn(day)
+		if special != "" {
+			skipped(Skipped{day, special, len(windows) > 0})
+		}
+		if len(windows) > 0 {
+			n--
+		}
+		if n == 0 {
+			return day, nil
+		}
+	}
+	return Date{}, neverDueError()
+}
+
+// closingTime returns when the last window of a working day closes.
+func (c *Calendar) closingTime(day Date) time.Time {
+	if c == nil {
+		return day.at(secondsPerDay, time.UTC)
+	}
+	windows, _ := c.windowsOn(day)
+	return c.cachedAt(day, windows[len(windows)-1].Close)
+}
+
+// sameTimeOn returns the time of day of start on a working day. A time before the first window moves to its opening; a time after or
+// between windows moves to the preceding closing.
+func (c *Calendar) sameTimeOn(start time.Time, day Date) time.Time {
+	local := start.In(c.Zone())
+	hour, minute, second := local.Clock()
+	seconds := hour*60*60 + minute*60 + second
+	if c == nil {
+		return day.at(seconds, time.UTC)
+	}
+	if c.workingDayOf(start) != DateOf(local) {
+		seconds += secondsPerDay
+	}
+	windows, _ := c.windowsOn(day)
+	clipped := max(seconds, windows[0].Open)
+	for i, w := range windows {
+		if clipped > w.Close && (i == len(windows)-1 || clipped < windows[i+1].Open) {
+			clipped = w.Close
+		}
+	}
+	return c.At(day, clipped)
+}
