@@ -7,16 +7,17 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/desktest"
 )
 
-func TestWhoMayGiveUpAWaitingChange(t *testing.T) {
-	b := newBench(t)
-	b.incident()
+func TestWhoMayGiveUpAWaitingEdit(t *testing.T) {
+	h := desktest.New(t)
+	h.NewIncident()
 	gone := uuid.Must(uuid.NewV7())
 	edit := func(device string, author record.ID, mutation record.Mutation) *record.Edit {
 		mutation.Record = gone
-		e := b.seal(record.Draft{Space: record.SiteSpace("LYO"), Author: author, Action: "give_up", Mutations: []record.Mutation{mutation}})
-		e.ID.Device = b.deviceID(device)
+		e := h.Seal(record.Draft{Space: record.SiteSpace("LYO"), Author: author, Action: "give_up", Mutations: []record.Mutation{mutation}})
+		e.ID.Device = h.DeviceID(device)
 		return e
 	}
 	title := record.Mutation{Op: record.OpSet, Field: "title", Value: record.Text("Lost")}
@@ -27,37 +28,37 @@ func TestWhoMayGiveUpAWaitingChange(t *testing.T) {
 		waiting *record.Edit
 		want    bool
 	}{
-		{"its author", edit("b", ben, settle), edit("b", ben, title), true},
-		{"a technician, of somebody else's", edit("b", ben, settle), edit("a", ana, title), false},
-		{"an administrator, of somebody else's", edit("a", ana, settle), edit("b", ben, title), true},
-		{"a device that nobody enrolled", edit("x", ben, settle), edit("b", ben, title), false},
-		{"in somebody else's name", edit("b", ana, settle), edit("b", ben, title), false},
+		{"its author", edit("b", desktest.Ben, settle), edit("b", desktest.Ben, title), true},
+		{"a technician, of somebody else's", edit("b", desktest.Ben, settle), edit("a", desktest.Ana, title), false},
+		{"an administrator, of somebody else's", edit("a", desktest.Ana, settle), edit("b", desktest.Ben, title), true},
+		{"a device that nobody enrolled", edit("x", desktest.Ben, settle), edit("b", desktest.Ben, title), false},
+		{"in somebody else's name", edit("b", desktest.Ana, settle), edit("b", desktest.Ben, title), false},
 	} {
-		if got := b.Decider().MayGiveUp(b, c.by, c.waiting); got != c.want {
+		if got := h.Decider().MayGiveUp(h, c.by, c.waiting); got != c.want {
 			t.Errorf("%s: %v, want %v", c.name, got, c.want)
 		}
 	}
 }
 
-func TestOnlyWhatWaitsForARecordThatIsGoneIsGivenUp(t *testing.T) {
-	b := newBench(t)
-	state := b.incident()
-	e := b.seal(
+func TestOnlyEditsThatWaitForAMissingRecordAreGivenUp(t *testing.T) {
+	h := desktest.New(t)
+	state := h.NewIncident()
+	e := h.Seal(
 		record.Draft{
 			Space:     state.Space,
-			Author:    ana,
+			Author:    desktest.Ana,
 			Action:    "edit",
 			Mutations: []record.Mutation{{Op: record.OpSet, Record: state.ID, Field: "title", Value: record.Text("Here")}},
 		},
 	)
-	if err := b.GiveUp(t.Context(), admin, []*record.Edit{e}); !fault.Is(err, fault.Conflict) {
+	if err := h.GiveUp(t.Context(), desktest.Admin, []*record.Edit{e}); !fault.Is(err, fault.Conflict) {
 		t.Errorf("%v, want a conflict", err)
 	}
 	e.Mutations[0].Record = uuid.Must(uuid.NewV7())
-	if err := b.GiveUp(t.Context(), admin, []*record.Edit{e}); err != nil {
+	if err := h.GiveUp(t.Context(), desktest.Admin, []*record.Edit{e}); err != nil {
 		t.Fatal(err)
 	}
-	if o := b.last(); o.Result != record.Applied || len(o.Settles) != 1 || o.Settles[0] != e.ID {
+	if o := h.LastOutcome(); o.Result != record.Applied || len(o.Settles) != 1 || o.Settles[0] != e.ID {
 		t.Errorf("the outcome is %+v", o)
 	}
 }

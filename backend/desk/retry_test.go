@@ -5,12 +5,13 @@ import (
 
 	"holdfast/backend/core/fault"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/desktest"
 )
 
-// parkedStep resolves a ticket that is not in progress.
-func (b *bench) parkedStep(id record.ID) *record.Edit {
-	b.t.Helper()
-	e := b.seal(record.Draft{Space: b.committed[id].Space, Author: ana, Action: "transition", Mutations: []record.Mutation{
+// parkedTransition resolves a ticket that is not in progress, and returns the parked edit.
+func parkedTransition(h *desktest.Harness, id record.ID) *record.Edit {
+	h.T.Helper()
+	e := h.Seal(record.Draft{Space: h.States[id].Space, Author: desktest.Ana, Action: "transition", Mutations: []record.Mutation{
 		{Op: record.OpTransition, Record: id, Field: "status", From: "in_progress", Value: record.Text("resolved"), With: []record.Pair{
 			{
 				Field: "service",
@@ -22,49 +23,49 @@ func (b *bench) parkedStep(id record.ID) *record.Edit {
 	return e
 }
 
-func TestAParkedStepIsTriedAgainFromWhereTheRecordIsNow(t *testing.T) {
-	b := newBench(t)
-	id := b.incident().ID
-	late := b.parkedStep(id)
-	b.force("a", ana, id, "note", late.Mutations[1]) // the leader keeps the note of a step that it parks
-	if _, err := b.Retry(t.Context(), admin, late); !fault.Is(err, "transition_refused") {
+func TestAParkedTransitionIsRetriedFromTheCurrentState(t *testing.T) {
+	h := desktest.New(t)
+	id := h.NewIncident().ID
+	late := parkedTransition(h, id)
+	h.Force("a", desktest.Ana, id, "note", late.Mutations[1]) // the leader keeps the note of a transition that it parks
+	if _, err := h.Retry(t.Context(), desktest.Admin, late); !fault.Is(err, "transition_refused") {
 		t.Errorf("a step that is refused again gives %v", err)
 	}
-	b.step(id, "new", "assigned", record.Pair{Field: "team", Value: record.Ref(ben)}, record.Pair{Field: "assignee", Value: record.Ref(ben)})
-	b.step(id, "assigned", "in_progress")
-	if _, err := b.Retry(t.Context(), admin, late); err != nil {
+	h.ForceTransition(id, "new", "assigned", record.Pair{Field: "team", Value: record.Ref(desktest.Ben)}, record.Pair{Field: "assignee", Value: record.Ref(desktest.Ben)})
+	h.ForceTransition(id, "assigned", "in_progress")
+	if _, err := h.Retry(t.Context(), desktest.Admin, late); err != nil {
 		t.Fatal(err)
 	}
-	b.expect(record.Applied, "")
-	if o := b.last(); len(o.Settles) != 1 || o.Settles[0] != late.ID || len(b.committed[id].Fields["notes"].Items) != 1 {
+	h.Expect(record.Applied, "")
+	if o := h.LastOutcome(); len(o.Settles) != 1 || o.Settles[0] != late.ID || len(h.States[id].Fields["notes"].Items) != 1 {
 		t.Errorf("the outcome is %+v", o)
 	}
-	if got := b.committed[id].Shown("status").AsText(); got != "resolved" {
+	if got := h.States[id].Shown("status").AsText(); got != "resolved" {
 		t.Errorf("the status is %s", got)
 	}
 }
 
-func TestAParkedClaimIsTriedAgainOnlyWhenItIsFree(t *testing.T) {
-	b := newBench(t)
-	id := b.incident().ID
-	claim := b.seal(
+func TestAParkedClaimIsRetriedOnlyWhenUnassigned(t *testing.T) {
+	h := desktest.New(t)
+	id := h.NewIncident().ID
+	claim := h.Seal(
 		record.Draft{
-			Space:     b.committed[id].Space,
-			Author:    ana,
+			Space:     h.States[id].Space,
+			Author:    desktest.Ana,
 			Action:    "take",
-			Mutations: []record.Mutation{{Op: record.OpClaim, Record: id, Field: "assignee", Value: record.Ref(ana)}},
+			Mutations: []record.Mutation{{Op: record.OpClaim, Record: id, Field: "assignee", Value: record.Ref(desktest.Ana)}},
 		},
 	)
-	b.force("b", ben, id, "take", record.Mutation{Op: record.OpClaim, Field: "assignee", Value: record.Ref(ben)})
-	if _, err := b.Retry(t.Context(), admin, claim); !fault.Is(err, record.ReasonClaimed) {
+	h.Force("b", desktest.Ben, id, "take", record.Mutation{Op: record.OpClaim, Field: "assignee", Value: record.Ref(desktest.Ben)})
+	if _, err := h.Retry(t.Context(), desktest.Admin, claim); !fault.Is(err, record.ReasonClaimed) {
 		t.Errorf("%v, want claimed", err)
 	}
-	state := b.committed[id]
-	b.force("b", ben, id, "edit", record.Mutation{Op: record.OpSet, Field: "assignee", Seen: state.SeenIn("assignee")})
-	if _, err := b.Retry(t.Context(), admin, claim); err != nil {
+	state := h.States[id]
+	h.Force("b", desktest.Ben, id, "edit", record.Mutation{Op: record.OpSet, Field: "assignee", Seen: state.SeenIn("assignee")})
+	if _, err := h.Retry(t.Context(), desktest.Admin, claim); err != nil {
 		t.Fatal(err)
 	}
-	if got := b.committed[id].Shown("assignee").AsRef(); got != ana {
+	if got := h.States[id].Shown("assignee").AsRef(); got != desktest.Ana {
 		t.Errorf("it is %s's", got)
 	}
 }

@@ -8,14 +8,15 @@ import (
 	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
 	"holdfast/backend/engine/savedview"
+	"holdfast/backend/itsm/desktest"
 )
 
-// saveView makes a saved view past the desk's own checks.
-func (b *bench) saveView(device string, author record.ID, whom string) record.ID {
-	b.t.Helper()
-	before := b.device
-	b.device = device
-	defer func() { b.device = before }()
+// forceSavedView creates a saved view without the checks of the author's device.
+func forceSavedView(h *desktest.Harness, device string, author record.ID, whom string) record.ID {
+	h.T.Helper()
+	before := h.Device
+	h.Device = device
+	defer func() { h.Device = before }()
 	id := uuid.New()
 	set := func(field, value string) record.Mutation {
 		return record.Mutation{Op: record.OpSet, Record: id, Field: field, Value: record.Text(value)}
@@ -24,34 +25,34 @@ func (b *bench) saveView(device string, author record.ID, whom string) record.ID
 		{Op: record.OpCreate, Record: id, Kind: savedview.View},
 		set(savedview.FieldTitle, "Printers"), set(savedview.FieldKinds, "incident"), set(savedview.FieldFor, whom),
 	}
-	if _, err := b.Append(b.t.Context(), record.Draft{Space: record.SiteSpace("LYO"), Author: author, Action: "create", Mutations: mutations}); err != nil {
-		b.t.Fatal(err)
+	if _, err := h.Append(h.T.Context(), record.Draft{Space: record.SiteSpace("LYO"), Author: author, Action: "create", Mutations: mutations}); err != nil {
+		h.T.Fatal(err)
 	}
 	return id
 }
 
-func TestViewsOfOnesOwnNeedNoPermissionAndThoseForOthersDo(t *testing.T) {
-	b := newBench(t)
-	delete(b.committed[ben].Fields, identity.FieldRoles)
+func TestOnlySharedViewsNeedAPermission(t *testing.T) {
+	h := desktest.New(t)
+	delete(h.States[desktest.Ben].Fields, identity.FieldRoles)
 	rename := func(id record.ID, text string) record.Mutation {
-		field := b.committed[id].Fields[savedview.FieldTitle]
+		field := h.States[id].Fields[savedview.FieldTitle]
 		return record.Mutation{Op: record.OpSet, Field: savedview.FieldTitle, Value: record.Text(text), Seen: field.Seen()}
 	}
 
-	own := b.saveView("b", ben, savedview.ForPerson)
-	b.expect(record.Applied, "")
-	b.force("b", ben, own, "edit", rename(own, "Plotters"))
-	b.expect(record.Applied, "")
-	b.force("b", ben, own, "edit", record.Mutation{Op: record.OpSet, Field: savedview.FieldFor, Value: record.Text(savedview.ForSite)})
-	b.expect(record.Parked, "forbidden")
+	own := forceSavedView(h, "b", desktest.Ben, savedview.ForPerson)
+	h.Expect(record.Applied, "")
+	h.Force("b", desktest.Ben, own, "edit", rename(own, "Plotters"))
+	h.Expect(record.Applied, "")
+	h.Force("b", desktest.Ben, own, "edit", record.Mutation{Op: record.OpSet, Field: savedview.FieldFor, Value: record.Text(savedview.ForSite)})
+	h.Expect(record.Parked, "forbidden")
 
-	b.saveView("b", ben, savedview.ForTeam)
-	b.expect(record.Parked, "forbidden")
-	others := b.saveView("a", ana, savedview.ForPerson)
-	b.force("b", ben, others, "edit", rename(others, "Mine now"))
-	b.expect(record.Parked, "forbidden")
-	shared := b.saveView("a", ana, savedview.ForSite)
-	b.expect(record.Applied, "")
-	b.force("b", ben, shared, "edit", rename(shared, "Mine now"))
-	b.expect(record.Parked, "forbidden")
+	forceSavedView(h, "b", desktest.Ben, savedview.ForTeam)
+	h.Expect(record.Parked, "forbidden")
+	others := forceSavedView(h, "a", desktest.Ana, savedview.ForPerson)
+	h.Force("b", desktest.Ben, others, "edit", rename(others, "Mine now"))
+	h.Expect(record.Parked, "forbidden")
+	shared := forceSavedView(h, "a", desktest.Ana, savedview.ForSite)
+	h.Expect(record.Applied, "")
+	h.Force("b", desktest.Ben, shared, "edit", rename(shared, "Mine now"))
+	h.Expect(record.Parked, "forbidden")
 }

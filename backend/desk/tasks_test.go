@@ -6,60 +6,49 @@ import (
 
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/record"
+	"holdfast/backend/itsm/desktest"
 )
 
-func (b *bench) task(of record.ID, title string) record.ID {
-	b.t.Helper()
-	state, err := b.Create(b.t.Context(), admin, desk.Creation{Kind: "task", Fields: map[string]record.Value{
+// newTask creates a task for a record.
+func newTask(h *desktest.Harness, of record.ID, title string) record.ID {
+	h.T.Helper()
+	state, err := h.Create(h.T.Context(), desktest.Admin, desk.Creation{Kind: "task", Fields: map[string]record.Value{
 		"title": record.Text(title), "task_for": record.Ref(of),
 	}})
 	if err != nil {
-		b.t.Fatal(err)
+		h.T.Fatal(err)
 	}
-	b.expect(record.Applied, "")
+	h.Expect(record.Applied, "")
 	return state.ID
 }
 
-func (b *bench) tasks(of record.ID) []string {
-	b.t.Helper()
-	tasks, err := b.Tasks(of)
-	if err != nil {
-		b.t.Fatal(err)
-	}
-	var titles []string
-	for _, state := range tasks {
-		titles = append(titles, state.Shown("title").AsText())
-	}
-	return titles
-}
-
-func TestTasksComeInTheOrderThatPeopleGiveThem(t *testing.T) {
-	b := newBench(t)
-	of := b.incident().ID
-	b.task(of, "Fetch")
-	repair, back := b.task(of, "Repair"), b.task(of, "Bring back")
-	if got := b.tasks(of); !slices.Equal(got, []string{"Fetch", "Repair", "Bring back"}) {
+func TestTasksCanBeReordered(t *testing.T) {
+	h := desktest.New(t)
+	of := h.NewIncident().ID
+	newTask(h, of, "Fetch")
+	repair, back := newTask(h, of, "Repair"), newTask(h, of, "Bring back")
+	if got := h.TaskTitles(of); !slices.Equal(got, []string{"Fetch", "Repair", "Bring back"}) {
 		t.Errorf("made as %v", got)
 	}
-	if err := b.MoveTask(t.Context(), admin, back, repair); err != nil {
+	if err := h.MoveTask(t.Context(), desktest.Admin, back, repair); err != nil {
 		t.Fatal(err)
 	}
-	if got := b.tasks(of); !slices.Equal(got, []string{"Fetch", "Bring back", "Repair"}) {
+	if got := h.TaskTitles(of); !slices.Equal(got, []string{"Fetch", "Bring back", "Repair"}) {
 		t.Errorf("moved to %v", got)
 	}
-	if err := b.MoveTask(t.Context(), admin, back, b.task(b.incident().ID, "Another ticket's")); err == nil {
+	if err := h.MoveTask(t.Context(), desktest.Admin, back, newTask(h, h.NewIncident().ID, "Another ticket's")); err == nil {
 		t.Error("put among the tasks of another ticket")
 	}
 }
 
-// Whoever would resolve a ticket hears of what is still to be done; what is done or dropped counts no more.
-func TestTheEndOfATicketTellsOfItsOpenTasks(t *testing.T) {
-	b := newBench(t)
-	of := b.incident().ID
-	done := b.task(of, "Fetch")
-	b.task(of, "Repair")
+// Whoever resolves a ticket is told about its open tasks. Finished and dropped ones do not count.
+func TestResolvingTransitionsCountOpenTasks(t *testing.T) {
+	h := desktest.New(t)
+	of := h.NewIncident().ID
+	done := newTask(h, of, "Fetch")
+	newTask(h, of, "Repair")
 	open := func() map[string]int {
-		steps, err := b.Steps(b.committed[of], "status", ana)
+		steps, err := h.Steps(h.States[of], "status", desktest.Ana)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -72,8 +61,8 @@ func TestTheEndOfATicketTellsOfItsOpenTasks(t *testing.T) {
 	if told := open(); told["resolved"] != 2 || told["on_hold"] != 0 {
 		t.Errorf("told of %v", told)
 	}
-	b.device = "b"
-	if err := b.stage(done, "done"); err != nil {
+	h.Device = "b"
+	if err := h.TryTransition(done, "done"); err != nil {
 		t.Fatal(err)
 	}
 	if told := open(); told["resolved"] != 1 {
