@@ -88,7 +88,7 @@ type Attachments struct {
 type FileWish struct {
 	Name  string `json:"name"`
 	Size  int64  `json:"size" minimum:"0"`
-	Media string `json:"media,omitempty" doc:"type and subtype; application/octet-stream when left out"`
+	Media string `json:"media,omitempty" doc:"type and subtype; defaults to application/octet-stream"`
 }
 
 // Upload is the progress of an upload.

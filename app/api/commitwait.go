@@ -22,7 +22,7 @@ type Settled struct {
 
 type settleInput struct {
 	Body struct {
-		Seconds int       `json:"seconds,omitempty" minimum:"0" maximum:"600" doc:"how long to wait at most; 30 when left out"`
+		Seconds int       `json:"seconds,omitempty" minimum:"0" maximum:"600" doc:"how long to wait at most; defaults to 30"`
 		Mark    *EditMark `json:"mark,omitempty" doc:"taken before writing; with it the answer lists the refused edits"`
 	}
 }

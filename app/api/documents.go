@@ -40,12 +40,12 @@ func WithDocument[I localizedInput](
 		if err != nil {
 			return nil, ProblemFrom(err)
 		}
-		reader, err := in.Localizer(v)
+		localizer, err := in.Localizer(v)
 		if err != nil {
 			return nil, ProblemFrom(err)
 		}
 		r := v.NewReading()
-		file, err := write(ctx, r, in, reader)
+		file, err := write(ctx, r, in, localizer)
 		if err := cmp.Or(r.Shelf.Err(), err); err != nil {
 			return nil, ProblemFrom(err)
 		}
@@ -101,11 +101,11 @@ func (ref *Ref) TitleOrEmpty() string {
 // they are.
 func Localized[I localizedInput, O any](handle func(context.Context, *Reading, I, Localizer) (O, error)) func(context.Context, *Reading, I) (O, error) {
 	return func(ctx context.Context, r *Reading, in I) (out O, err error) {
-		reader, err := in.Localizer(r.Services)
+		localizer, err := in.Localizer(r.Services)
 		if err != nil {
 			return out, err
 		}
-		return handle(ctx, r, in, reader)
+		return handle(ctx, r, in, localizer)
 	}
 }
 

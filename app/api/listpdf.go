@@ -21,8 +21,8 @@ const landscapeColumns = 5
 
 // pdfTableWriter is a tabular.Writer that collects rows for a PDF.
 type pdfTableWriter struct {
-	reader Localizer
-	table  pdf.Table
+	localizer Localizer
+	table     pdf.Table
 }
 
 // Write adds a row. The first row holds the headings.
@@ -32,13 +32,13 @@ func (s *pdfTableWriter) Write(cells []tabular.Cell) error {
 		switch {
 		case cell.At.IsZero():
 			row[i] = cell.Text
-			if cell.Number && s.reader.German {
+			if cell.Number && s.localizer.German {
 				row[i] = strings.Replace(cell.Text, ".", ",", 1)
 			}
 		case cell.At.Hour() == 0 && cell.At.Minute() == 0:
-			row[i] = s.reader.Date(cell.At)
+			row[i] = s.localizer.Date(cell.At)
 		default:
-			row[i] = s.reader.DateTime(cell.At)
+			row[i] = s.localizer.DateTime(cell.At)
 		}
 	}
 	if s.table.Headings == nil {
@@ -54,19 +54,19 @@ func (s *pdfTableWriter) Close() error { return nil }
 
 // exportListPDF responds with the given records and columns as a PDF. It fails with fault.Invalid above maxPDFRows.
 func exportListPDF(
-	ctx context.Context, v *Services, kind *record.Kind, in *exportRecordsInput, columns []tableColumn, ids []record.ID, reader Localizer,
+	ctx context.Context, v *Services, kind *record.Kind, in *exportRecordsInput, columns []tableColumn, ids []record.ID, localizer Localizer,
 ) (*huma.StreamResponse, error) {
 	if len(ids) > maxPDFRows {
 		return nil, ProblemFrom(fault.Newf(
 			fault.Invalid, "api.listPaper", "These are %d records, and paper holds %d. Narrow the list down, or save it as a workbook.", len(ids), maxPDFRows,
 		))
 	}
-	collected := &pdfTableWriter{reader: reader}
-	if err := writeTable(ctx, v, collected, columns, ids, reader); err != nil {
+	collected := &pdfTableWriter{localizer: localizer}
+	if err := writeTable(ctx, v, collected, columns, ids, localizer); err != nil {
 		return nil, ProblemFrom(err)
 	}
-	title := cmp.Or(in.Title, reader.Translate(kind.Label))
-	letter, err := v.Letterhead(title, "", reader)
+	title := cmp.Or(in.Title, localizer.Translate(kind.Label))
+	letter, err := v.Letterhead(title, "", localizer)
 	if err != nil {
 		return nil, ProblemFrom(err)
 	}

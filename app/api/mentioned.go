@@ -22,7 +22,7 @@ type MentionView struct {
 	At     *time.Time `json:"at,omitempty"`
 }
 
-// MentionList are the mentions that a person has not seen yet.
+// MentionList lists the mentions that the user has not seen yet.
 type MentionList struct {
 	Mentions []MentionView `json:"mentions"`
 }

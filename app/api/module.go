@@ -76,9 +76,9 @@ type Presenter struct {
 	HostsVotes bool
 
 	// PDF replaces the generic PDF of a record.
-	PDF func(ctx context.Context, r *Reading, in *PDFInput, reader Localizer) (*huma.StreamResponse, error)
+	PDF func(ctx context.Context, r *Reading, in *PDFInput, localizer Localizer) (*huma.StreamResponse, error)
 	// PDFSection adds to the generic PDF of a record, after its fields and texts.
-	PDFSection func(ctx context.Context, r *Reading, d Document, state *record.State, reader Localizer) error
+	PDFSection func(ctx context.Context, r *Reading, d Document, state *record.State, localizer Localizer) error
 }
 
 // Extensions is what all modules add to the generic routes, indexed for look-up. The zero value adds nothing.

@@ -51,8 +51,8 @@ func DownloadPDF(name string, p *pdf.Paper) (*huma.StreamResponse, error) {
 
 // Letterhead returns the page header of a document. If the configuration has no complete letterhead, it uses the name and address of
 // the site, which defaults to the actor's.
-func (v *Services) Letterhead(title, site string, reader Localizer) (pdf.Letter, error) {
-	letter := pdf.Letter{Title: title, German: reader.German, Printed: v.Now().In(reader.Location)}
+func (v *Services) Letterhead(title, site string, localizer Localizer) (pdf.Letter, error) {
+	letter := pdf.Letter{Title: title, German: localizer.German, Printed: v.Now().In(localizer.Location)}
 	if letter.Organisation, letter.Address = v.Config.Words().Letterhead(); letter.Organisation != "" && len(letter.Address) > 0 {
 		return letter, nil
 	}
@@ -75,20 +75,20 @@ func (s *Server) BeginPDF(ctx context.Context, op string, in *PDFInput) (*Servic
 	if err != nil {
 		return nil, nil, Localizer{}, nil, err
 	}
-	reader, err := in.Localizer(v)
+	localizer, err := in.Localizer(v)
 	if err != nil {
-		return nil, nil, reader, nil, err
+		return nil, nil, localizer, nil, err
 	}
 	view := v.RecordView(state)
-	letter, err := v.Letterhead(strings.TrimSpace(v.NumberOf(state)+" "+view.Title), state.Space.Site(), reader)
+	letter, err := v.Letterhead(strings.TrimSpace(v.NumberOf(state)+" "+view.Title), state.Space.Site(), localizer)
 	if err != nil {
-		return nil, nil, reader, nil, err
+		return nil, nil, localizer, nil, err
 	}
-	return v, state, reader, pdf.New(letter), nil
+	return v, state, localizer, pdf.New(letter), nil
 }
 
 func (s *Server) recordPDF(ctx context.Context, in *PDFInput) (*huma.StreamResponse, error) {
-	v, state, reader, p, err := s.BeginPDF(ctx, "api.recordPaper", in)
+	v, state, localizer, p, err := s.BeginPDF(ctx, "api.recordPaper", in)
 	if err != nil {
 		return nil, ProblemFrom(err)
 	}
@@ -101,11 +101,11 @@ func (s *Server) recordPDF(ctx context.Context, in *PDFInput) (*huma.StreamRespo
 	if !known {
 		kind = &record.Kind{Name: state.Kind, Label: state.Kind}
 	}
-	p.Title(strings.TrimSpace(reader.Translate(kind.Label)+" "+v.NumberOf(state)), view.Title)
+	p.Title(strings.TrimSpace(localizer.Translate(kind.Label)+" "+v.NumberOf(state)), view.Title)
 	if !in.Notes { // mentions mostly come from internal notes
 		view.Fields = slices.DeleteFunc(view.Fields, func(field FieldView) bool { return field.Name == trait.FieldMentioned })
 	}
-	facts, texts := pdfFields(v, kind, &view, reader)
+	facts, texts := pdfFields(v, kind, &view, localizer)
 	p.Fields(facts)
 	for i, text := range texts {
 		if len(texts) > 1 || i > 0 {
@@ -114,18 +114,18 @@ func (s *Server) recordPDF(ctx context.Context, in *PDFInput) (*huma.StreamRespo
 		p.Markdown(text.Value, true)
 	}
 	if presenter.PDFSection != nil {
-		if err := presenter.PDFSection(ctx, v.NewReading(), p, state, reader); err != nil {
+		if err := presenter.PDFSection(ctx, v.NewReading(), p, state, localizer); err != nil {
 			return nil, ProblemFrom(err)
 		}
 	}
-	if err := v.PrintTasks(p, state, reader); err != nil {
+	if err := v.PrintTasks(p, state, localizer); err != nil {
 		return nil, ProblemFrom(err)
 	}
 	merged, err := v.Desk.MergedFrom(state)
 	if err != nil {
 		return nil, ProblemFrom(err)
 	}
-	printConversation(v, p, state, merged, reader, in.Notes)
+	printConversation(v, p, state, merged, localizer, in.Notes)
 	var files []attachment.File
 	for _, one := range append([]*record.State{state}, merged...) {
 		if in.Notes {
@@ -135,7 +135,7 @@ func (s *Server) recordPDF(ctx context.Context, in *PDFInput) (*huma.StreamRespo
 		}
 	}
 	if len(files) > 0 {
-		p.Heading(reader.Translate("Files"))
+		p.Heading(localizer.Translate("Files"))
 		for _, file := range files {
 			p.Note(file.Name)
 		}
@@ -151,62 +151,62 @@ var internalFields = []string{
 }
 
 // pdfFields returns the fields to print for an outside reader, split into short values and long texts.
-func pdfFields(v *Services, kind *record.Kind, view *RecordView, reader Localizer) (facts, texts []pdf.Field) {
+func pdfFields(v *Services, kind *record.Kind, view *RecordView, localizer Localizer) (facts, texts []pdf.Field) {
 	for _, field := range view.Fields {
 		definition, defined := kind.Field(field.Name)
-		value := localizeFieldValue(v, reader, definition, &field)
+		value := localizeFieldValue(v, localizer, definition, &field)
 		if !defined || value == "" || field.Name == kind.Title || slices.Contains(internalFields, field.Name) ||
 			v.Extensions.fieldHas(field.Name, Internal) || definition.Type == record.TypeEntry || definition.Type == record.TypeLink {
 			continue
 		}
-		printed := pdf.Field{Name: reader.Translate(field.Label), Value: value}
+		printed := pdf.Field{Name: localizer.Translate(field.Label), Value: value}
 		if definition.Type == record.TypeMarkdown {
 			texts = append(texts, printed)
 		} else {
 			facts = append(facts, printed)
 		}
 	}
-	facts = append(facts, pdf.Field{Name: reader.Translate("Created"), Value: reader.DateTime(view.CreatedAt)})
+	facts = append(facts, pdf.Field{Name: localizer.Translate("Created"), Value: localizer.DateTime(view.CreatedAt)})
 	if id, err := ParseID(view.ID); err == nil {
 		if row, listed := v.Tables.Row(id); listed && row.Due != 0 {
-			facts = append(facts, pdf.Field{Name: reader.Translate("Due"), Value: reader.DateTime(row.Due.Time())})
+			facts = append(facts, pdf.Field{Name: localizer.Translate("Due"), Value: localizer.DateTime(row.Due.Time())})
 		}
 	}
 	return facts, texts
 }
 
 // localizeFieldValue returns a field's display value in the reader's language and time zone.
-func localizeFieldValue(v *Services, reader Localizer, definition record.Definition, field *FieldView) string {
+func localizeFieldValue(v *Services, localizer Localizer, definition record.Definition, field *FieldView) string {
 	switch definition.Type {
 	case record.TypeInstant:
 		at, err := time.Parse(time.RFC3339, field.Display)
-		switch local := at.In(reader.Location); {
+		switch local := at.In(localizer.Location); {
 		case err != nil:
 			return field.Display
 		case definition.Day:
-			return reader.StoredDate(at)
+			return localizer.StoredDate(at)
 		case local.Hour() == 0 && local.Minute() == 0:
-			return reader.Date(at)
+			return localizer.Date(at)
 		}
-		return reader.DateTime(at)
+		return localizer.DateTime(at)
 	case record.TypeFlag:
 		if field.Value == true {
-			return reader.Translate("Yes")
+			return localizer.Translate("Yes")
 		}
 		return ""
 	case record.TypeChoice:
-		return reader.Translate(field.Display)
+		return localizer.Translate(field.Display)
 	}
 	return field.Display
 }
 
 // PrintTasks adds a record's tasks to a PDF as a checklist.
-func (v *Services) PrintTasks(p *pdf.Paper, state *record.State, reader Localizer) error {
+func (v *Services) PrintTasks(p *pdf.Paper, state *record.State, localizer Localizer) error {
 	list, err := taskList(v, state.ID)
 	if err != nil || len(list.Tasks) == 0 {
 		return err
 	}
-	p.Heading(reader.Translate("Tasks"))
+	p.Heading(localizer.Translate("Tasks"))
 	var text strings.Builder
 	for _, task := range list.Tasks {
 		box := "[ ]"
@@ -224,7 +224,7 @@ var markdownEscaper = strings.NewReplacer(`\`, `\\`, "*", `\*`, "_", `\_`, "`", 
 
 // printConversation adds the replies of a record and its merged tickets. If notes is true, it includes internal notes and retracted
 // entries.
-func printConversation(v *Services, p *pdf.Paper, state *record.State, merged []*record.State, reader Localizer, notes bool) {
+func printConversation(v *Services, p *pdf.Paper, state *record.State, merged []*record.State, localizer Localizer, notes bool) {
 	entries := append(v.Conversation(state), v.MergedConversation(merged)...)
 	slices.SortStableFunc(entries, CompareEntryTimes)
 	hasHeading := false
@@ -233,7 +233,7 @@ func printConversation(v *Services, p *pdf.Paper, state *record.State, merged []
 			continue
 		}
 		if !hasHeading {
-			p.Heading(reader.Translate("Conversation"))
+			p.Heading(localizer.Translate("Conversation"))
 			hasHeading = true
 		}
 		who := ""
@@ -241,12 +241,12 @@ func printConversation(v *Services, p *pdf.Paper, state *record.State, merged []
 			who = entry.By.Title
 		}
 		if entry.Kind == "note" {
-			who = strings.TrimSpace(who + " · " + reader.Translate("Internal note"))
+			who = strings.TrimSpace(who + " · " + localizer.Translate("Internal note"))
 		}
 		if entry.On != nil {
 			who += " · " + entry.On.Number
 		}
-		p.Said(who, reader.DateTime(entry.At))
+		p.Said(who, localizer.DateTime(entry.At))
 		p.Markdown(entry.Text, true)
 	}
 }
@@ -257,7 +257,7 @@ func (s *Server) runbookPDF(ctx context.Context, in *runbookPDFInput) (*huma.Str
 	if err != nil {
 		return nil, ProblemFrom(err)
 	}
-	reader, err := in.Localizer(v)
+	localizer, err := in.Localizer(v)
 	if err != nil {
 		return nil, ProblemFrom(err)
 	}
@@ -269,12 +269,12 @@ func (s *Server) runbookPDF(ctx context.Context, in *runbookPDFInput) (*huma.Str
 	if at < 0 {
 		return nil, ProblemFrom(fault.Newf(fault.NotFound, op, "There is no published runbook at %s.", in.Path))
 	}
-	letter, err := v.Letterhead(runbooks[at].Title, "", reader)
+	letter, err := v.Letterhead(runbooks[at].Title, "", localizer)
 	if err != nil {
 		return nil, ProblemFrom(err)
 	}
 	p := pdf.New(letter)
-	p.Title(reader.Translate("Runbook"), runbooks[at].Title)
+	p.Title(localizer.Translate("Runbook"), runbooks[at].Title)
 	p.Markdown(runbooks[at].Text, false)
 	return DownloadPDF(runbooks[at].Title, p)
 }
@@ -286,7 +286,7 @@ func LabelSheet(key string) pdf.Sheet {
 }
 
 // Picture loads an attached image for a PDF. If the file is not on this device, it returns only a caption that says so.
-func (v *Services) Picture(file *attachment.File, caption string, reader Localizer) pdf.Picture {
+func (v *Services) Picture(file *attachment.File, caption string, localizer Localizer) pdf.Picture {
 	content, err := v.Files.Open(file.Blob)
 	if err == nil {
 		defer content.Close()
@@ -294,5 +294,5 @@ func (v *Services) Picture(file *attachment.File, caption string, reader Localiz
 			return pdf.Picture{Content: all, Caption: caption}
 		}
 	}
-	return pdf.Picture{Caption: caption + " (" + reader.Translate("not on this device") + ")"}
+	return pdf.Picture{Caption: caption + " (" + localizer.Translate("not on this device") + ")"}
 }

@@ -98,7 +98,7 @@ type Services struct {
 	Pack   *emergencypack.Keeper
 	Actor  desk.Actor
 	Device record.DeviceID
-	// Provisional gives a record's provisional number, "" for kinds without numbers.
+	// Provisional returns a record's provisional number, "" for kinds without numbers.
 	Provisional func(*record.State) string
 	Now         func() time.Time
 	// ComputerZone is this computer's time zone under its IANA name. Use Zone for showing and reading times.

@@ -20,7 +20,7 @@ type Words interface {
 	Configuration() *config.Configuration
 	// Choices returns a field's options in display order, or nil if the field accepts any value.
 	Choices(kind, field string) []Choice
-	// Templates gives the templates for new records of a kind.
+	// Templates returns the templates for new records of a kind.
 	Templates(kind string) []FormTemplate
 	// Tasks returns the tasks that a template creates with a record.
 	Tasks(kind, template string) []task.Planned

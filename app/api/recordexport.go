@@ -66,9 +66,9 @@ func (s *Server) exportRecords(ctx context.Context, in *exportRecordsInput) (*hu
 	if err != nil {
 		return nil, ProblemFrom(err)
 	}
-	reader := Localizer{German: in.Language == "de", Location: zone, Overrides: ParseOverrides(in.Words)}
+	localizer := Localizer{German: in.Language == "de", Location: zone, Overrides: ParseOverrides(in.Words)}
 	if in.Format == "pdf" {
-		return exportListPDF(ctx, v, kind, in, columns, ids, reader)
+		return exportListPDF(ctx, v, kind, in, columns, ids, localizer)
 	}
 	begin, media := tabular.WriteSeparated, "text/csv; charset=utf-8"
 	if in.Format == "xlsx" {
@@ -80,7 +80,7 @@ func (s *Server) exportRecords(ctx context.Context, in *exportRecordsInput) (*hu
 		if err != nil {
 			return err
 		}
-		if err := writeTable(ctx, v, table, columns, ids, reader); err != nil {
+		if err := writeTable(ctx, v, table, columns, ids, localizer); err != nil {
 			return err
 		}
 		return table.Close()
@@ -148,7 +148,7 @@ func tableColumns(op string, kind *record.Kind, wanted, headings []string) ([]ta
 }
 
 // writeTable writes the headings and a row for each record that still exists.
-func writeTable(ctx context.Context, v *Services, table tabular.Writer, columns []tableColumn, ids []record.ID, reader Localizer) error {
+func writeTable(ctx context.Context, v *Services, table tabular.Writer, columns []tableColumn, ids []record.ID, localizer Localizer) error {
 	cells := make([]tabular.Cell, len(columns))
 	for i, column := range columns {
 		cells[i] = tabular.Cell{Text: column.heading}
@@ -172,7 +172,7 @@ func writeTable(ctx context.Context, v *Services, table tabular.Writer, columns 
 			continue
 		}
 		for i, column := range columns {
-			cells[i] = tableCell(v, kind, state, column.name, reader)
+			cells[i] = tableCell(v, kind, state, column.name, localizer)
 		}
 		if err := table.Write(cells); err != nil {
 			return err
@@ -182,8 +182,8 @@ func writeTable(ctx context.Context, v *Services, table tabular.Writer, columns 
 }
 
 // tableCell returns a record's value for a column, in a form that an import can read back.
-func tableCell(v *Services, kind *record.Kind, state *record.State, column string, reader Localizer) tabular.Cell {
-	zone := reader.Location
+func tableCell(v *Services, kind *record.Kind, state *record.State, column string, localizer Localizer) tabular.Cell {
+	zone := localizer.Location
 	switch column {
 	case query.OrderCreated:
 		return tabular.Cell{At: OriginTime(state.Created).In(zone)}
@@ -195,7 +195,7 @@ func tableCell(v *Services, kind *record.Kind, state *record.State, column strin
 		}
 		return tabular.Cell{}
 	case query.FacetKind:
-		return tabular.Cell{Text: reader.Override(kind.Label)}
+		return tabular.Cell{Text: localizer.Override(kind.Label)}
 	}
 	for i := range kind.Counted {
 		if kind.Counted[i].Name == column {
@@ -213,7 +213,7 @@ func tableCell(v *Services, kind *record.Kind, state *record.State, column strin
 	if definition.Rule == record.RuleSet {
 		words := make([]string, 0, len(field.Elements))
 		for _, element := range field.Elements {
-			words = append(words, localizeExportValue(v, reader, kind, definition, element.Value))
+			words = append(words, localizeExportValue(v, localizer, kind, definition, element.Value))
 		}
 		return tabular.Cell{Text: strings.Join(words, "; ")}
 	}
@@ -226,14 +226,14 @@ func tableCell(v *Services, kind *record.Kind, state *record.State, column strin
 	case definition.Type == record.TypeInstant:
 		return tabular.Cell{At: value.AsInstant().Time().In(zone)}
 	}
-	return tabular.Cell{Text: localizeExportValue(v, reader, kind, definition, value), Number: definition.Type == record.TypeInteger || definition.Type == record.TypeMoney}
+	return tabular.Cell{Text: localizeExportValue(v, localizer, kind, definition, value), Number: definition.Type == record.TypeInteger || definition.Type == record.TypeMoney}
 }
 
 // localizeExportValue applies the reader's label overrides to choices and flags. Text that users typed stays unchanged.
-func localizeExportValue(v *Services, reader Localizer, kind *record.Kind, definition record.Definition, value record.Value) string {
+func localizeExportValue(v *Services, localizer Localizer, kind *record.Kind, definition record.Definition, value record.Value) string {
 	words := v.ExportValue(kind, definition, value)
 	if definition.Type == record.TypeChoice || definition.Type == record.TypeFlag {
-		return reader.Override(words)
+		return localizer.Override(words)
 	}
 	return words
 }

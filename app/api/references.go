@@ -42,7 +42,7 @@ func (v *Services) resolveReference(kind, file, field, name string) (record.ID, 
 	return record.ID{}, false
 }
 
-// cannedResponses gives the canned responses for a kind.
+// cannedResponses returns the canned responses for a kind.
 func cannedResponses(v *Services, kind string) []ReadyReply {
 	replies := v.Config.Words().Replies(kind)
 	for _, reply := range replies {

@@ -9,7 +9,7 @@ import (
 
 // Setup says whether this device has a site, and which.
 type Setup struct {
-	Ready              bool      `json:"ready" doc:"false: show the first run"`
+	Ready              bool      `json:"ready" doc:"false until the first-run setup is complete"`
 	Version            string    `json:"version"`
 	DataFolder         string    `json:"dataFolder"`
 	Zone               string    `json:"zone" doc:"the IANA time zone in which times are shown and read: the site's, or else this computer's"`
@@ -40,13 +40,13 @@ type firstSiteInput struct {
 		Name    string `json:"name"`
 		Code    string `json:"code" doc:"two to six capital letters or digits, starting with a letter; used in ticket numbers"`
 		Person  string `json:"person"`
-		Device  string `json:"device,omitempty" doc:"what this device is called; the computer's name when left out"`
+		Device  string `json:"device,omitempty" doc:"what this device is called; defaults to the computer's name"`
 		Starter bool   `json:"starter,omitempty"`
 		Sample  bool   `json:"sample,omitempty"`
 		Tickets int    `json:"tickets,omitempty" minimum:"0" maximum:"1000000" doc:"generate the sample organisation with three sites and this many tickets over three years"`
 		Seed    uint32 `json:"seed,omitempty" doc:"the random seed; the same seed generates the same tickets"`
 		Encrypt bool   `json:"encrypt,omitempty" doc:"encrypt the data folder with passphrase, the keyring or HOLDFAST_PASSPHRASE"`
-		Zone    string `json:"zone,omitempty" doc:"the site's IANA time zone, such as Pacific/Auckland; this computer's when left out"`
+		Zone    string `json:"zone,omitempty" doc:"the site's IANA time zone, such as Pacific/Auckland; defaults to this computer's"`
 		// BerlinCalendar gives scripts the calendar with which sites of earlier releases began.
 		BerlinCalendar bool `json:"berlinCalendar,omitempty" doc:"begin with Berlin office hours and German holidays"`
 		// Passphrase is required at every start.

@@ -113,7 +113,7 @@ type InviteWish struct {
 	Role   string `json:"role" enum:"desktop,node"`
 	Site   string `json:"site,omitempty"`
 	Person string `json:"person,omitempty" doc:"the id of the person who will work on the device"`
-	Hours  int    `json:"hours,omitempty" minimum:"1" maximum:"720" doc:"how long it can be used; 24 when left out"`
+	Hours  int    `json:"hours,omitempty" minimum:"1" maximum:"720" doc:"how long it can be used; defaults to 24"`
 }
 
 // Invite lets one device join.

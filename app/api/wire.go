@@ -154,7 +154,7 @@ type Parked struct {
 	// Proposed lets a reviewer see what applying the edit would do.
 	Proposed []ProposedValue `json:"proposed,omitempty" doc:"every field that the edit would change"`
 	// Changed is set for a decision that was parked because the record changed concurrently.
-	Changed []DifferenceView `json:"changed,omitempty" doc:"what its author had not seen"`
+	Changed []DifferenceView `json:"changed,omitempty" doc:"the field changes that its author had not seen"`
 }
 
 // DifferenceView is a field that changed after a decision, with display values.

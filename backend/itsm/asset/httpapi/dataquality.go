@@ -230,8 +230,8 @@ func (s routes) mergeAsset(ctx context.Context, in *mergeAssetInput) (*api.Body[
 		return nil, err
 	}
 	free, fill := mergeMutations(v, duplicate, survivor)
-	reader := api.Localizer{German: in.Language == "de"}
-	note := reader.Translate("Merged with a second record of this device") + ": " + assetIdentifiers(v, duplicate)
+	localizer := api.Localizer{German: in.Language == "de"}
+	note := localizer.Translate("Merged with a second record of this device") + ": " + assetIdentifiers(v, duplicate)
 	fill = append(
 		fill,
 		record.Mutation{

@@ -57,7 +57,7 @@ type ValueLine struct {
 
 // BookValueTotal is the sum for one asset class, or for all assets.
 type ValueSum struct {
-	Class        string `json:"class" doc:"empty: all"`
+	Class        string `json:"class" doc:"empty for the total of all classes"`
 	Label        string `json:"label"`
 	Count        int    `json:"count"`
 	Price        int64  `json:"price"`

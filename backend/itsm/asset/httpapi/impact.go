@@ -41,7 +41,7 @@ type ImpactView struct {
 // ImpactNode is an asset or a service, with the open work on it.
 type ImpactNode struct {
 	Record    api.LinkedView   `json:"record"`
-	Class     string           `json:"class,omitempty" doc:"of an asset: the key of its class"`
+	Class     string           `json:"class,omitempty" doc:"for an asset: the key of its class"`
 	Steps     int              `json:"steps" doc:"the distance from the roots"`
 	Loose     bool             `json:"loose" doc:"it keeps working, and only loses a backup or a connection"`
 	Work      []api.LinkedView `json:"work" doc:"open tickets, problems, changes and the like about it, at most five: incidents, problems, then the newest"`

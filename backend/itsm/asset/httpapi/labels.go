@@ -18,7 +18,7 @@ import (
 const maxLabels = 5000
 
 type labelsInput struct {
-	Record []string `query:"record,explode" doc:"ids of assets; all of a list when left out"`
+	Record []string `query:"record,explode" doc:"ids of assets; defaults to all assets that match the list parameters"`
 	View   string   `query:"view"`
 	Filter []string `query:"filter,explode" doc:"as for a list of records"`
 	Q      string   `query:"q"`
@@ -37,7 +37,7 @@ func (s routes) printAssetLabels(ctx context.Context, in *labelsInput) (*huma.St
 	if err != nil {
 		return nil, api.ProblemFrom(err)
 	}
-	reader, err := in.Localizer(v)
+	localizer, err := in.Localizer(v)
 	if err != nil {
 		return nil, api.ProblemFrom(err)
 	}
@@ -63,8 +63,8 @@ func (s routes) printAssetLabels(ctx context.Context, in *labelsInput) (*huma.St
 		labels = append(labels, assetLabel(v, id))
 	}
 	slices.SortStableFunc(labels, func(a, b pdf.Label) int { return cmp.Compare(a.Code, b.Code) })
-	title := reader.Translate("Labels")
-	p, err := pdf.Labels(pdf.Letter{Title: title, German: reader.German, Printed: v.Now().In(reader.Location)}, sheet, in.First-1, labels)
+	title := localizer.Translate("Labels")
+	p, err := pdf.Labels(pdf.Letter{Title: title, German: localizer.German, Printed: v.Now().In(localizer.Location)}, sheet, in.First-1, labels)
 	if err != nil {
 		return nil, api.ProblemFrom(fault.Wrap(err, fault.Invalid, op, "One of these devices has an asset tag that no code can hold. Shorten it."))
 	}

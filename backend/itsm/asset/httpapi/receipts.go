@@ -125,7 +125,7 @@ func handOverMutations(v *api.Services, in *handOverInput, person record.ID) []r
 }
 
 func (s routes) receiptPDF(ctx context.Context, in *api.PDFInput) (*huma.StreamResponse, error) {
-	v, state, reader, p, err := s.BeginPDF(ctx, "api.receiptPaper", in)
+	v, state, localizer, p, err := s.BeginPDF(ctx, "api.receiptPaper", in)
 	if err != nil {
 		return nil, api.ProblemFrom(err)
 	}
@@ -137,35 +137,35 @@ func (s routes) receiptPDF(ctx context.Context, in *api.PDFInput) (*huma.StreamR
 		what, confirmed = "Given back", "I have given back these devices."
 	}
 	person := v.Ref(state.Shown(supply.FieldPerson).AsRef()).TitleOrEmpty()
-	p.Title(reader.Translate(what), person)
+	p.Title(localizer.Translate(what), person)
 	facts := []pdf.Field{
-		{Name: reader.Translate("Date"), Value: reader.Date(api.OriginTime(state.Created))}, {Name: reader.Translate("By"), Value: v.Ref(state.Created.Author).TitleOrEmpty()},
+		{Name: localizer.Translate("Date"), Value: localizer.Date(api.OriginTime(state.Created))}, {Name: localizer.Translate("By"), Value: v.Ref(state.Created.Author).TitleOrEmpty()},
 	}
 	if until := state.Shown(supply.FieldBackOn).AsInstant(); until != 0 {
-		facts = append(facts, pdf.Field{Name: reader.Translate("Back on"), Value: reader.StoredDate(until.Time())})
+		facts = append(facts, pdf.Field{Name: localizer.Translate("Back on"), Value: localizer.StoredDate(until.Time())})
 	}
 	p.Fields(facts)
-	table, err := receiptTable(v, state, reader)
+	table, err := receiptTable(v, state, localizer)
 	if err != nil {
 		return nil, api.ProblemFrom(err)
 	}
 	p.Table(table)
-	p.Markdown(reader.Translate(confirmed), false)
+	p.Markdown(localizer.Translate(confirmed), false)
 	signed := slices.DeleteFunc(attachment.Of(state), func(f attachment.File) bool { return f.Signer == "" })
 	for _, file := range signed {
-		p.Signature(v.Picture(&file, file.Signer+", "+reader.DateTime(api.OriginTime(file.Origin)), reader))
+		p.Signature(v.Picture(&file, file.Signer+", "+localizer.DateTime(api.OriginTime(file.Origin)), localizer))
 	}
 	if len(signed) == 0 {
 		p.SignHere(person)
 	}
-	return api.DownloadPDF(reader.Translate(what)+" "+person, p)
+	return api.DownloadPDF(localizer.Translate(what)+" "+person, p)
 }
 
 // receiptTable returns a table of the assets on a receipt.
-func receiptTable(v *api.Services, receipt *record.State, reader api.Localizer) (pdf.Table, error) {
+func receiptTable(v *api.Services, receipt *record.State, localizer api.Localizer) (pdf.Table, error) {
 	table := pdf.Table{}
 	for _, heading := range []string{"Name", "Model", "Asset tag", "Serial number"} {
-		table.Headings = append(table.Headings, reader.Translate(heading))
+		table.Headings = append(table.Headings, localizer.Translate(heading))
 	}
 	for _, element := range receipt.Fields[supply.FieldDevices].Elements {
 		device, err := v.Store.View(element.Value.AsRef())

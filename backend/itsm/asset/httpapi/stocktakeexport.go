@@ -26,12 +26,12 @@ func (s routes) exportStocktake(ctx context.Context, in *stocktakeExportInput) (
 		return nil, api.ProblemFrom(err)
 	}
 	take := c.view(math.MaxInt)
-	reader := api.Localizer{Overrides: api.ParseOverrides(in.Words)}
+	localizer := api.Localizer{Overrides: api.ParseOverrides(in.Words)}
 	var rows [][]tabular.Cell
 	add := func(outcome string, devices ...CountedAsset) {
 		for _, one := range devices {
 			rows = append(rows, []tabular.Cell{
-				{Text: reader.Override(outcome)}, {Text: one.Number}, {Text: one.Title}, {Text: one.Tag}, {Text: one.Location}, {Text: one.User},
+				{Text: localizer.Override(outcome)}, {Text: one.Number}, {Text: one.Title}, {Text: one.Tag}, {Text: one.Location}, {Text: one.User},
 				{Text: strings.Join(one.By, ", ")},
 			})
 		}

@@ -37,8 +37,8 @@ type FormQuestion struct {
 	Type     string       `json:"type" enum:"text,long,choice,number,date,flag"`
 	Required bool         `json:"required"`
 	Price    string       `json:"price,omitempty"`
-	Min      int64        `json:"min,omitempty" doc:"of a number"`
-	Max      int64        `json:"max,omitempty" doc:"of a number; left out where there is no limit"`
+	Min      int64        `json:"min,omitempty" doc:"for a number: the minimum"`
+	Max      int64        `json:"max,omitempty" doc:"for a number: the maximum; absent if there is none"`
 	Choices  []FormChoice `json:"choices,omitempty"`
 }
 

@@ -31,7 +31,7 @@ type PortfolioService struct {
 	Service api.Ref `json:"service"`
 	Value   string  `json:"value"`
 	Risk    string  `json:"risk"`
-	Cost    string  `json:"cost" doc:"of the last 12 months"`
+	Cost    string  `json:"cost" doc:"the cost of the last 12 months"`
 	Effort  int64   `json:"effort" doc:"hours a month"`
 }
 
@@ -47,9 +47,9 @@ func (s routes) registerPortfolio(router huma.API) {
 	api.Handle(router, http.MethodGet, "/portfolio", "portfolio", "Services from demand to retired", api.WithReading(s.Server, api.Localized(getPortfolio)))
 }
 
-func getPortfolio(ctx context.Context, r *api.Reading, _ *api.Reader, reader api.Localizer) (Portfolio, error) {
+func getPortfolio(ctx context.Context, r *api.Reading, _ *api.Reader, localizer api.Localizer) (Portfolio, error) {
 	board := Portfolio{Teams: []TeamLoad{}}
-	spent, err := reportingapi.ComputeReport(ctx, r, "cost", reportingapi.Asking{Period: "12m", By: trait.FieldService}, reportingapi.Tracing{}, reader)
+	spent, err := reportingapi.ComputeReport(ctx, r, "cost", reportingapi.Asking{Period: "12m", By: trait.FieldService}, reportingapi.Tracing{}, localizer)
 	costs, efforts := map[string]string{}, map[string]int64{}
 	for _, row := range spent.Rows {
 		costs[row.Key] = row.Text

@@ -21,7 +21,7 @@ type ServiceView struct {
 // GoLiveGate says whether a service can go live, and which fields are missing.
 type Gate struct {
 	Ready   bool          `json:"ready"`
-	Missing []api.NamedID `json:"missing" doc:"field and its label"`
+	Missing []api.NamedID `json:"missing" doc:"the missing fields with their labels"`
 }
 
 func (s routes) registerServices(router huma.API) {

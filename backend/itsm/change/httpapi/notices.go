@@ -50,7 +50,7 @@ func (s routes) draftNotice(ctx context.Context, in *noticeInput) (*api.Body[Cha
 	if err != nil {
 		return nil, err
 	}
-	reader, err := in.Localizer(v)
+	localizer, err := in.Localizer(v)
 	view := ChangeNotice{When: change.NoticeDue(state.Shown(trait.FieldStatus).AsText()), People: []api.Ref{}, Addresses: []string{}, Sent: change.Told(state)}
 	if err != nil || view.When == "" {
 		return api.Respond(view, err)
@@ -62,14 +62,14 @@ func (s routes) draftNotice(ctx context.Context, in *noticeInput) (*api.Body[Cha
 			view.Addresses = append(view.Addresses, address)
 		}
 	}
-	view.Text = buildNotice(v, state, reader).Text(reader.Translate)
+	view.Text = buildNotice(v, state, localizer).Text(localizer.Translate)
 	return api.Respond(view, err)
 }
 
-func buildNotice(v *api.Services, state *record.State, reader api.Localizer) *change.Notice {
+func buildNotice(v *api.Services, state *record.State, localizer api.Localizer) *change.Notice {
 	at := func(field string) string {
 		instant := state.Shown(field).AsInstant().Time()
-		return reader.DateTimeWithZone(instant)
+		return localizer.DateTimeWithZone(instant)
 	}
 	notice := &change.Notice{
 		State: state.Shown(trait.FieldStatus).AsText(), CloseCode: state.Shown(change.FieldCloseCode).AsText(),

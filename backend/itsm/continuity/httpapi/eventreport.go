@@ -24,11 +24,11 @@ var eventLabels = map[string]string{
 }
 
 // eventPDF prints the report of an event in place of its fields.
-func eventPDF(ctx context.Context, r *api.Reading, in *api.PDFInput, reader api.Localizer) (*huma.StreamResponse, error) {
-	return eventReport(ctx, r, &api.LocalizedByID{ByID: in.ByID, Reader: in.Reader}, reader)
+func eventPDF(ctx context.Context, r *api.Reading, in *api.PDFInput, localizer api.Localizer) (*huma.StreamResponse, error) {
+	return eventReport(ctx, r, &api.LocalizedByID{ByID: in.ByID, Reader: in.Reader}, localizer)
 }
 
-func eventReport(ctx context.Context, r *api.Reading, in *api.LocalizedByID, reader api.Localizer) (*huma.StreamResponse, error) {
+func eventReport(ctx context.Context, r *api.Reading, in *api.LocalizedByID, localizer api.Localizer) (*huma.StreamResponse, error) {
 	event, err := findEvent(ctx, r, in.ID)
 	if err != nil {
 		return nil, err
@@ -39,34 +39,34 @@ func eventReport(ctx context.Context, r *api.Reading, in *api.LocalizedByID, rea
 	if view.Real {
 		occasion = "Report of an emergency"
 	}
-	letter, err := r.Letterhead(r.NumberOf(first)+" "+title, "", reader)
+	letter, err := r.Letterhead(r.NumberOf(first)+" "+title, "", localizer)
 	if err != nil {
 		return nil, err
 	}
 	p := pdf.New(letter)
-	p.Title(reader.Translate(occasion)+" "+r.NumberOf(first), title)
-	printOutcome(p, event, &view, reader)
-	printDelays(p, &view, reader)
+	p.Title(localizer.Translate(occasion)+" "+r.NumberOf(first), title)
+	printOutcome(p, event, &view, localizer)
+	printDelays(p, &view, localizer)
 	var results []string
 	for _, state := range event.Records {
 		if result := state.Shown(plan.FieldResult).AsText(); result != "" && !slices.Contains(results, result) {
 			results = append(results, result)
-			p.Heading(reader.Translate("Result and lessons"))
+			p.Heading(localizer.Translate("Result and lessons"))
 			p.Markdown(result, true)
 		}
 	}
-	if err := r.PrintTasks(p, first, reader); err != nil {
+	if err := r.PrintTasks(p, first, localizer); err != nil {
 		return nil, err
 	}
-	printSteps(p, &view, reader)
-	p.Heading(reader.Translate("Timeline"))
+	printSteps(p, &view, localizer)
+	p.Heading(localizer.Translate("Timeline"))
 	for _, line := range view.Timeline {
 		step := ""
 		if line.Step > 0 {
 			step = view.Steps[line.Step-1].numberedTitle()
 		}
-		what, entered := api.JoinNonEmpty(": ", reader.Translate(eventLabels[line.What]), step), reader.Labelled("Entered by", line.EnteredBy.TitleOrEmpty())
-		p.Text(api.JoinNonEmpty(" · ", reader.TimeOfDay(&line.At, view.Start), line.By.TitleOrEmpty(), what, line.Answer, line.Text, entered))
+		what, entered := api.JoinNonEmpty(": ", localizer.Translate(eventLabels[line.What]), step), localizer.Labelled("Entered by", line.EnteredBy.TitleOrEmpty())
+		p.Text(api.JoinNonEmpty(" · ", localizer.TimeOfDay(&line.At, view.Start), line.By.TitleOrEmpty(), what, line.Answer, line.Text, entered))
 	}
 	return api.DownloadPDF(letter.Title, p)
 }
@@ -88,40 +88,40 @@ func compareWithRTO(s api.Localizer, actual, rto int) string {
 	return compareWithObjective(s, actual, rto)
 }
 
-func printOutcome(p *pdf.Paper, event *plan.Event, view *EventView, reader api.Localizer) {
-	facts := []pdf.Field{{Name: reader.Translate("Start"), Value: reader.DateTime(view.Start)}, {Name: reader.Translate("End"), Value: reader.TimeOfDay(&view.Ended, time.Time{})}}
+func printOutcome(p *pdf.Paper, event *plan.Event, view *EventView, localizer api.Localizer) {
+	facts := []pdf.Field{{Name: localizer.Translate("Start"), Value: localizer.DateTime(view.Start)}, {Name: localizer.Translate("End"), Value: localizer.TimeOfDay(&view.Ended, time.Time{})}}
 	switch {
 	case view.Ended.IsZero():
-		p.Text(reader.Translate("It still runs: what is not done yet is a forecast."))
+		p.Text(localizer.Translate("It still runs: what is not done yet is a forecast."))
 	case plan.CalledOff(event.Records):
-		p.Text(reader.Translate("It was called off."))
+		p.Text(localizer.Translate("It was called off."))
 		p.Fields(facts)
 		return
 	}
 	facts = append(facts,
-		pdf.Field{Name: reader.Translate("Back after"), Value: reader.Minutes(view.Recovery)},
-		pdf.Field{Name: reader.Translate("Objective"), Value: compareWithRTO(reader, view.Recovery, view.RTO)},
+		pdf.Field{Name: localizer.Translate("Back after"), Value: localizer.Minutes(view.Recovery)},
+		pdf.Field{Name: localizer.Translate("Objective"), Value: compareWithRTO(localizer, view.Recovery, view.RTO)},
 	)
 	if view.DataLost != nil {
-		facts = append(facts, pdf.Field{Name: reader.Translate("Data lost"), Value: reader.Minutes(*view.DataLost)})
-		facts = append(facts, pdf.Field{Name: reader.Translate("Last copy"), Value: reader.DateTime(event.LastCopy)})
+		facts = append(facts, pdf.Field{Name: localizer.Translate("Data lost"), Value: localizer.Minutes(*view.DataLost)})
+		facts = append(facts, pdf.Field{Name: localizer.Translate("Last copy"), Value: localizer.DateTime(event.LastCopy)})
 	}
 	p.Fields(facts)
-	services := reader.NewTable("Service", "Back after", "RTO", "RPO")
+	services := localizer.NewTable("Service", "Back after", "RTO", "RPO")
 	for _, one := range view.Services {
 		rpo := "–"
 		if one.RPO != nil && view.DataLost != nil {
-			rpo = compareWithObjective(reader, *view.DataLost, *one.RPO)
+			rpo = compareWithObjective(localizer, *view.DataLost, *one.RPO)
 		}
-		services.Rows = append(services.Rows, []string{one.Service.Title, reader.Minutes(one.Back), compareWithRTO(reader, one.Back, one.RTO), rpo})
+		services.Rows = append(services.Rows, []string{one.Service.Title, localizer.Minutes(one.Back), compareWithRTO(localizer, one.Back, one.RTO), rpo})
 	}
 	if len(services.Rows) > 0 {
 		p.Table(services)
 	}
 }
 
-func printDelays(p *pdf.Paper, view *EventView, reader api.Localizer) {
-	late := reader.NewTable("Step", "Who", "Late by", "Lay waiting", "What was noted")
+func printDelays(p *pdf.Paper, view *EventView, localizer api.Localizer) {
+	late := localizer.NewTable("Step", "Who", "Late by", "Lay waiting", "What was noted")
 	for _, step := range view.Steps {
 		if step.Late == 0 {
 			continue
@@ -132,25 +132,25 @@ func printDelays(p *pdf.Paper, view *EventView, reader api.Localizer) {
 				noted = append(noted, line.Text)
 			}
 		}
-		waited := reader.Duration(int64(max(step.Begin-step.Ready, 0)))
-		late.Rows = append(late.Rows, []string{step.numberedTitle(), api.JoinTitles(step.People), reader.Minutes(step.Late), waited, api.JoinNonEmpty("\n", noted...)})
+		waited := localizer.Duration(int64(max(step.Begin-step.Ready, 0)))
+		late.Rows = append(late.Rows, []string{step.numberedTitle(), api.JoinTitles(step.People), localizer.Minutes(step.Late), waited, api.JoinNonEmpty("\n", noted...)})
 	}
 	if len(late.Rows) > 0 {
-		p.Heading(reader.Translate("What was late, and why"))
+		p.Heading(localizer.Translate("What was late, and why"))
 		p.Table(late)
 	}
 }
 
-func printSteps(p *pdf.Paper, view *EventView, reader api.Localizer) {
-	steps := reader.NewTable("Step", "Who", "Status", "Planned", "Took", "Done after")
+func printSteps(p *pdf.Paper, view *EventView, localizer api.Localizer) {
+	steps := localizer.NewTable("Step", "Who", "Status", "Planned", "Took", "Done after")
 	for _, step := range view.Steps {
-		status := api.JoinNonEmpty(": ", reader.Translate(eventLabels[step.Status]), strings.Join(step.Given, " / "))
-		row := []string{step.numberedTitle(), api.JoinTitles(step.People), status, reader.Minutes(step.Minutes)}
+		status := api.JoinNonEmpty(": ", localizer.Translate(eventLabels[step.Status]), strings.Join(step.Given, " / "))
+		row := []string{step.numberedTitle(), api.JoinTitles(step.People), status, localizer.Minutes(step.Minutes)}
 		if step.Status == string(plan.Finished) {
-			row = append(row, reader.Minutes(step.End-step.Begin), reader.Minutes(step.End))
+			row = append(row, localizer.Minutes(step.End-step.Begin), localizer.Minutes(step.End))
 		}
 		steps.Rows = append(steps.Rows, row)
 	}
-	p.Heading(reader.Translate("Steps"))
+	p.Heading(localizer.Translate("Steps"))
 	p.Table(steps)
 }

@@ -41,7 +41,7 @@ type MajorUpdate struct {
 	At      time.Time `json:"at"`
 	By      *api.Ref  `json:"by,omitempty"`
 	Text    string    `json:"text"`
-	Tickets int       `json:"tickets" doc:"how many got it as a reply"`
+	Tickets int       `json:"tickets" doc:"the number of tickets that received it as a reply"`
 	Public  bool      `json:"public"`
 	Others  string    `json:"others"`
 }

@@ -21,10 +21,10 @@ import (
 // packBuilder assembles the chapters of an emergency pack.
 type packBuilder struct {
 	*api.Reading
-	order    emergencypack.Order
-	reader   api.Localizer
-	runbooks []api.Runbook
-	chapters []chapter
+	order     emergencypack.Order
+	localizer api.Localizer
+	runbooks  []api.Runbook
+	chapters  []chapter
 }
 
 type chapter struct {
@@ -51,9 +51,9 @@ func (p *packBuilder) render(ctx context.Context, documents ...api.Document) err
 	}
 	role, _ := api.ParseID(p.order.Role) // the zero id selects all roles
 	for _, d := range documents {
-		d.Title(p.reader.Labelled("As of", p.reader.DateTimeWithZone(p.AsOf)), api.JoinNonEmpty(" · ", p.reader.Translate("Emergency pack"), p.SiteName(p.order.Site), p.Ref(role).TitleOrEmpty()))
-		d.Text(p.reader.Translate("Call people, choose the plan, note the time of each step."))
-		d.Heading(p.reader.Translate("Contents"))
+		d.Title(p.localizer.Labelled("As of", p.localizer.DateTimeWithZone(p.AsOf)), api.JoinNonEmpty(" · ", p.localizer.Translate("Emergency pack"), p.SiteName(p.order.Site), p.Ref(role).TitleOrEmpty()))
+		d.Text(p.localizer.Translate("Call people, choose the plan, note the time of each step."))
+		d.Heading(p.localizer.Translate("Contents"))
 		d.Contents(titles)
 		for _, one := range p.chapters {
 			d.Chapter(one.what, one.title)
@@ -65,7 +65,7 @@ func (p *packBuilder) render(ctx context.Context, documents ...api.Document) err
 
 func (p *packBuilder) addTable(title string, table pdf.Table) {
 	if len(table.Rows) > 0 {
-		p.chapters = append(p.chapters, chapter{title: p.reader.Translate(title), write: func(d api.Document) { d.Table(table) }})
+		p.chapters = append(p.chapters, chapter{title: p.localizer.Translate(title), write: func(d api.Document) { d.Table(table) }})
 	}
 }
 
@@ -84,11 +84,11 @@ func (c *RoleContact) printable() string {
 func (p *packBuilder) addContacts() {
 	cell := func(reach *Reach) string {
 		if reach != nil && reach.Stale {
-			return reach.printable("\n") + "\n" + p.reader.Translate("(not confirmed)")
+			return reach.printable("\n") + "\n" + p.localizer.Translate("(not confirmed)")
 		}
 		return reach.printable("\n")
 	}
-	table := p.reader.NewTable("Role", "Who", "Deputy", "Is called by")
+	table := p.localizer.NewTable("Role", "Who", "Deputy", "Is called by")
 	for _, one := range callTreeContacts(p.Reading) {
 		table.Rows = append(table.Rows, []string{one.Role.Title, api.JoinNonEmpty("\n", cell(one.Holder), one.Hotline), cell(one.Deputy), one.CalledBy.TitleOrEmpty()})
 	}
@@ -114,7 +114,7 @@ func (p *packBuilder) addPlans() (runbooks []string) {
 		}
 		what := p.NumberOf(state)
 		if state.Shown(trait.FieldStatus).AsText() == plan.Draft {
-			what += " " + p.reader.Translate("(draft)")
+			what += " " + p.localizer.Translate("(draft)")
 		}
 		p.chapters = append(p.chapters, chapter{what: what, title: state.Shown(trait.FieldTitle).AsText(), write: func(d api.Document) {
 			d.Markdown(state.Shown(trait.FieldDescription).AsText(), true)
@@ -125,22 +125,22 @@ func (p *packBuilder) addPlans() (runbooks []string) {
 }
 
 // printPlan writes the steps of a plan in the layout of the emergency pack.
-func printPlan(ctx context.Context, r *api.Reading, d api.Document, state *record.State, reader api.Localizer) error {
+func printPlan(ctx context.Context, r *api.Reading, d api.Document, state *record.State, localizer api.Localizer) error {
 	all, err := listPlanRunbooks(ctx, r, nil)
 	course, _ := plannedSchedule(r, state)
-	(&packBuilder{Reading: r, reader: reader, runbooks: all.Runbooks}).writeSchedule(d, course)
+	(&packBuilder{Reading: r, localizer: localizer, runbooks: all.Runbooks}).writeSchedule(d, course)
 	return cmp.Or(err, r.Shelf.Err())
 }
 
 func (p *packBuilder) writeSchedule(d api.Document, course Course) {
-	d.Text(p.reader.Labelled("Back after", p.reader.Minutes(course.Recovery)) + " · " + p.reader.Labelled("Objective", p.reader.Duration(int64(course.RTO))))
+	d.Text(p.localizer.Labelled("Back after", p.localizer.Minutes(course.Recovery)) + " · " + p.localizer.Labelled("Objective", p.localizer.Duration(int64(course.RTO))))
 	for _, step := range course.Steps {
 		p.writeStep(d, step)
 	}
 }
 
 func (p *packBuilder) writeStep(d api.Document, step CourseStep) {
-	translate, fact := p.reader.Translate, p.reader.Labelled
+	translate, fact := p.localizer.Translate, p.localizer.Labelled
 	var after, marks, lines []string
 	for _, number := range step.After {
 		after = append(after, strconv.Itoa(number))
@@ -148,7 +148,7 @@ func (p *packBuilder) writeStep(d api.Document, step CourseStep) {
 	if p.isForSelectedRole(step) {
 		marks = append(marks, translate("YOUR STEP"))
 	}
-	marks = append(marks, p.reader.Minutes(step.Minutes), fact("After step", strings.Join(after, ", ")), fact("Only if", strings.Join(step.OnlyIf, ", ")))
+	marks = append(marks, p.localizer.Minutes(step.Minutes), fact("After step", strings.Join(after, ", ")), fact("Only if", strings.Join(step.OnlyIf, ", ")))
 	if step.Slack == 0 {
 		marks = append(marks, translate("Critical path"))
 	}
@@ -181,7 +181,7 @@ func (p *packBuilder) addRunbooks(named []string) {
 		if strings.HasPrefix(text, "# ") { // the chapter already has a title
 			_, text, _ = strings.Cut(text, "\n")
 		}
-		p.chapters = append(p.chapters, chapter{what: p.reader.Translate("Runbook"), title: runbook.Title, write: func(d api.Document) { d.Markdown(text, false) }})
+		p.chapters = append(p.chapters, chapter{what: p.localizer.Translate("Runbook"), title: runbook.Title, write: func(d api.Document) { d.Markdown(text, false) }})
 	}
 }
 
@@ -203,7 +203,7 @@ func (p *packBuilder) addAssets() {
 	if p.order.Site != "" {
 		wanted[query.FacetSite] = []string{p.order.Site}
 	}
-	network, systems := p.reader.NewTable("Name", "Address", "Place", "Model"), p.reader.NewTable("Name", "Address", "Place", "Model")
+	network, systems := p.localizer.NewTable("Name", "Address", "Place", "Model"), p.localizer.NewTable("Name", "Address", "Place", "Model")
 	for _, state := range p.Shelf.All(asset.Asset, wanted) {
 		text := func(field string) string { return state.Shown(field).AsText() }
 		class, table := text(asset.FieldClass), &systems

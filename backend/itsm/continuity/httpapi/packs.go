@@ -23,7 +23,7 @@ type PackOrder struct {
 	Encrypted  bool      `json:"encrypted,omitempty"`
 	Passphrase string    `json:"passphrase,omitempty" writeOnly:"true" doc:"at least 12 characters; unchanged if omitted. It is not stored"`
 	Written    time.Time `json:"written,omitzero" readOnly:"true" doc:"when the pack was last written to the folder"`
-	Trouble    string    `json:"trouble,omitempty" readOnly:"true" doc:"why it is not current"`
+	Trouble    string    `json:"trouble,omitempty" readOnly:"true" doc:"why the pack is out of date"`
 }
 
 func (s routes) registerPacks(router huma.API) {
@@ -67,42 +67,42 @@ func validatePackSettings(ctx context.Context, r *api.Reading, order emergencypa
 // packInput requests a one-off pack. It does not affect the pack that is kept up to date.
 type packInput struct {
 	api.Reader
-	Site string `query:"site" doc:"a site's code; all when left out"`
-	Role string `query:"role" doc:"an emergency role's id; all when left out"`
+	Site string `query:"site" doc:"a site's code; defaults to all"`
+	Role string `query:"role" doc:"an emergency role's id; defaults to all"`
 }
 
-func downloadPackPDF(ctx context.Context, r *api.Reading, in *packInput, reader api.Localizer) (*huma.StreamResponse, error) {
-	files, err := renderPack(ctx, r, emergencypack.Kept{Order: emergencypack.Order{Site: in.Site, Role: in.Role}}, reader)
+func downloadPackPDF(ctx context.Context, r *api.Reading, in *packInput, localizer api.Localizer) (*huma.StreamResponse, error) {
+	files, err := renderPack(ctx, r, emergencypack.Kept{Order: emergencypack.Order{Site: in.Site, Role: in.Role}}, localizer)
 	return api.DownloadBytes(api.MediaPDF, emergencypack.PaperName, files.Paper), err
 }
 
-func downloadPackHTML(ctx context.Context, r *api.Reading, in *packInput, reader api.Localizer) (*huma.StreamResponse, error) {
+func downloadPackHTML(ctx context.Context, r *api.Reading, in *packInput, localizer api.Localizer) (*huma.StreamResponse, error) {
 	settings, err := r.Pack.Kept()
 	if err != nil {
 		return nil, err
 	}
 	settings.Site, settings.Role = in.Site, in.Role
-	files, err := renderPack(ctx, r, settings, reader)
+	files, err := renderPack(ctx, r, settings, localizer)
 	return api.DownloadBytes(api.MediaHTML, emergencypack.PageName, files.Page), err
 }
 
 // EmergencyPack renders the pack's files from this device's current data.
 func EmergencyPack(ctx context.Context, v *api.Services, settings emergencypack.Kept) (emergencypack.Files, error) {
-	reader, err := (&api.Reader{Language: settings.Language, Zone: settings.Zone}).Localizer(v)
+	localizer, err := (&api.Reader{Language: settings.Language, Zone: settings.Zone}).Localizer(v)
 	if err != nil {
 		return emergencypack.Files{}, err
 	}
-	return renderPack(ctx, v.NewReading(), settings, reader)
+	return renderPack(ctx, v.NewReading(), settings, localizer)
 }
 
-func renderPack(ctx context.Context, r *api.Reading, settings emergencypack.Kept, reader api.Localizer) (emergencypack.Files, error) {
-	letter, err := r.Letterhead(reader.Translate("Emergency pack"), settings.Site, reader)
+func renderPack(ctx context.Context, r *api.Reading, settings emergencypack.Kept, localizer api.Localizer) (emergencypack.Files, error) {
+	letter, err := r.Letterhead(localizer.Translate("Emergency pack"), settings.Site, localizer)
 	if err := cmp.Or(err, validatePackSettings(ctx, r, settings.Order)); err != nil {
 		return emergencypack.Files{}, err
 	}
 	letter.Large = true
 	sheets, page := pdf.New(letter), htmldoc.New(letter)
-	if err := (&packBuilder{Reading: r, order: settings.Order, reader: reader}).render(ctx, sheets, page); err != nil {
+	if err := (&packBuilder{Reading: r, order: settings.Order, localizer: localizer}).render(ctx, sheets, page); err != nil {
 		return emergencypack.Files{}, err
 	}
 	var pdf, html bytes.Buffer

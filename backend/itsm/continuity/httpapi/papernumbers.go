@@ -45,7 +45,7 @@ func getPaperNumberIssuer(_ context.Context, r *api.Reading, _ *api.None) (Numbe
 }
 
 // printPaperNumbers prints each number on three labels: for the requester, for the paper slip and for the faulty device.
-func printPaperNumbers(_ context.Context, r *api.Reading, _ *api.Reader, reader api.Localizer) (*huma.StreamResponse, error) {
+func printPaperNumbers(_ context.Context, r *api.Reading, _ *api.Reader, localizer api.Localizer) (*huma.StreamResponse, error) {
 	const pages = 3
 	var lot [5]byte
 	if _, err := rand.Read(lot[:]); err != nil {
@@ -55,10 +55,10 @@ func printPaperNumbers(_ context.Context, r *api.Reading, _ *api.Reader, reader 
 	var labels []pdf.Label
 	for _, number := range plan.PaperNumbers(r.Actor.Site, lot, pages*sheet.Down) {
 		for _, name := range []string{"For the caller", "For the slip", "For the device"} {
-			labels = append(labels, pdf.Label{Code: number, Name: reader.Translate(name)})
+			labels = append(labels, pdf.Label{Code: number, Name: localizer.Translate(name)})
 		}
 	}
-	letter := pdf.Letter{Title: reader.Translate("Labels"), German: reader.German, Printed: r.AsOf.In(reader.Location)}
+	letter := pdf.Letter{Title: localizer.Translate("Labels"), German: localizer.German, Printed: r.AsOf.In(localizer.Location)}
 	p, err := pdf.Labels(letter, sheet, 0, labels)
 	if err != nil {
 		return nil, err

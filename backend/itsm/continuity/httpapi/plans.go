@@ -36,16 +36,16 @@ type CourseStep struct {
 	From      string        `json:"from" doc:"the included plan that it comes from"`
 	HTML      string        `json:"html" doc:"the instructions, sanitised"`
 	Text      string        `json:"-"`
-	Runbook   string        `json:"runbook" doc:"its path"`
+	Runbook   string        `json:"runbook" doc:"the path of its runbook"`
 	Contacts  []RoleContact `json:"contacts"`
 	Role      *RoleContact  `json:"role,omitempty"`
 	People    []api.Ref     `json:"people" doc:"everybody who started or finished it, or else its assignee"`
-	After     []int         `json:"after" doc:"numbers of steps"`
+	After     []int         `json:"after" doc:"the numbers of the steps on which it depends"`
 	Answers   []string      `json:"answers" doc:"the options of a decision"`
 	Given     []string      `json:"given" doc:"the chosen options; several if people decided separately"`
-	OnlyIf    []string      `json:"onlyIf" doc:"the answers with which it is needed"`
+	OnlyIf    []string      `json:"onlyIf" doc:"the decision answers for which the step applies"`
 	Status    string        `json:"standing" enum:"waiting,ready,begun,done,left_out"`
-	Minutes   int           `json:"minutes" doc:"as planned"`
+	Minutes   int           `json:"minutes" doc:"the planned duration"`
 	Ready     int           `json:"ready"`
 	Begin     int           `json:"begin"`
 	End       int           `json:"end"`

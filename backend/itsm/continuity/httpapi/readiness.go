@@ -43,7 +43,7 @@ type PlanReadiness struct {
 type Unproven struct {
 	Service api.Ref `json:"service"`
 	RTO     int     `json:"rto"`
-	Planned bool    `json:"planned" doc:"there is a plan for it"`
+	Planned bool    `json:"planned" doc:"a recovery plan covers it"`
 }
 
 func (s routes) registerReadiness(router huma.API) {

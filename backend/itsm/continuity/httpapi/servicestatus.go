@@ -68,12 +68,12 @@ func (s routes) registerServiceStatus(router huma.API) {
 }
 
 func getServiceStatus(_ context.Context, r *api.Reading, in *statusInput) (StatusBoard, error) {
-	reader, err := in.Localizer(r.Services)
+	localizer, err := in.Localizer(r.Services)
 	if err != nil {
 		return StatusBoard{}, err
 	}
 	board := buildStatusBoard(r, in.Days)
-	board.Text, board.Zone = board.plainText(reader), reader.Location.String()
+	board.Text, board.Zone = board.plainText(localizer), localizer.Location.String()
 	return *board, nil
 }
 

@@ -36,85 +36,85 @@ var extentLabels = map[string]struct{ sign, word string }{
 }
 
 // describe returns the extent and times of an outage as sentences.
-func (o *OutageView) describe(now time.Time, reader api.Localizer) string {
+func (o *OutageView) describe(now time.Time, localizer api.Localizer) string {
 	timed := func(words string, at time.Time) string {
 		if at.IsZero() {
 			return ""
 		}
-		return fmt.Sprintf(reader.Translate(words), reader.TimeOfDay(&at, now))
+		return fmt.Sprintf(localizer.Translate(words), localizer.TimeOfDay(&at, now))
 	}
 	since, until := timed("Since %s.", o.Start), timed("Expected back: %s.", o.Expected)
 	if !(outage.Outage{From: o.Start}).Lasts(now) {
 		since = timed("Planned from %s.", o.Start)
 	}
 	if o.Expected.Before(now) {
-		until = reader.Translate("We do not know yet how long it takes.")
+		until = localizer.Translate("We do not know yet how long it takes.")
 	}
-	return api.JoinNonEmpty(" ", api.JoinNonEmpty(": ", reader.Translate(extentLabels[o.Extent].word), api.JoinTitles(o.Services))+".", since, until, timed("Next update: %s.", o.NextUpdate))
+	return api.JoinNonEmpty(" ", api.JoinNonEmpty(": ", localizer.Translate(extentLabels[o.Extent].word), api.JoinTitles(o.Services))+".", since, until, timed("Next update: %s.", o.NextUpdate))
 }
 
-func (b *StatusBoard) plainText(reader api.Localizer) string {
-	paragraphs := []string{reader.Translate("IT status") + ", " + reader.DateTimeWithZone(b.At)}
+func (b *StatusBoard) plainText(localizer api.Localizer) string {
+	paragraphs := []string{localizer.Translate("IT status") + ", " + localizer.DateTimeWithZone(b.At)}
 	for _, one := range slices.Concat(b.Current, b.Coming) {
-		paragraphs = append(paragraphs, api.JoinNonEmpty("\n", one.Outage.Title, one.describe(b.At, reader), strings.NewReplacer("**", "", "`", "").Replace(one.Message)))
+		paragraphs = append(paragraphs, api.JoinNonEmpty("\n", one.Outage.Title, one.describe(b.At, localizer), strings.NewReplacer("**", "", "`", "").Replace(one.Message)))
 	}
 	if len(b.Current) == 0 {
-		paragraphs = slices.Insert(paragraphs, 1, reader.Translate("No outage is known."))
+		paragraphs = slices.Insert(paragraphs, 1, localizer.Translate("No outage is known."))
 	}
 	return strings.Join(paragraphs, "\n\n")
 }
 
 // render writes the current status. If history is true, it adds availability and past outages.
-func (b *StatusBoard) render(d api.Document, reader api.Localizer, history bool) {
-	d.Title(reader.Labelled("As of", reader.DateTimeWithZone(b.At)), reader.Translate("IT status"))
+func (b *StatusBoard) render(d api.Document, localizer api.Localizer, history bool) {
+	d.Title(localizer.Labelled("As of", localizer.DateTimeWithZone(b.At)), localizer.Translate("IT status"))
 	if len(b.Current) == 0 {
-		d.Heading(extentLabels[extentOperational].sign + " " + reader.Translate("No outage is known."))
+		d.Heading(extentLabels[extentOperational].sign + " " + localizer.Translate("No outage is known."))
 	}
 	for _, one := range slices.Concat(b.Current, b.Coming) {
 		d.Heading(extentLabels[one.Extent].sign + " " + one.Outage.Title)
-		d.Text(one.describe(b.At, reader))
+		d.Text(one.describe(b.At, localizer))
 		d.Markdown(one.Message, true)
 	}
-	services := reader.NewTable("Service", "Status")
+	services := localizer.NewTable("Service", "Status")
 	if history {
-		services.Headings = append(services.Headings, fmt.Sprintf(reader.Translate("Available in %d days"), b.Days))
+		services.Headings = append(services.Headings, fmt.Sprintf(localizer.Translate("Available in %d days"), b.Days))
 	}
 	for _, one := range b.Services {
-		row := []string{one.Service.Title, extentLabels[one.Extent].sign + " " + reader.Translate(extentLabels[one.Extent].word), reader.Percent(one.Availability)}
+		row := []string{one.Service.Title, extentLabels[one.Extent].sign + " " + localizer.Translate(extentLabels[one.Extent].word), localizer.Percent(one.Availability)}
 		services.Rows = append(services.Rows, row[:len(services.Headings)])
 	}
 	if len(b.Services) > 0 {
-		d.Heading(reader.Translate("Services"))
+		d.Heading(localizer.Translate("Services"))
 		d.Table(services)
 	}
 	if !history || len(b.Past) == 0 {
 		return
 	}
-	past := reader.NewTable("Outage", "Services", "Start", "End")
+	past := localizer.NewTable("Outage", "Services", "Start", "End")
 	for _, one := range b.Past {
-		past.Rows = append(past.Rows, []string{one.Outage.Title, api.JoinTitles(one.Services), reader.DateTime(one.Start), reader.TimeOfDay(&one.End, one.Start)})
+		past.Rows = append(past.Rows, []string{one.Outage.Title, api.JoinTitles(one.Services), localizer.DateTime(one.Start), localizer.TimeOfDay(&one.End, one.Start)})
 	}
-	d.Heading(reader.Translate("Past outages"))
+	d.Heading(localizer.Translate("Past outages"))
 	d.Table(past)
 }
 
-func downloadStatusHTML(_ context.Context, r *api.Reading, in *statusInput, reader api.Localizer) (*huma.StreamResponse, error) {
-	letter, err := r.Letterhead(reader.Translate("IT status"), "", reader)
+func downloadStatusHTML(_ context.Context, r *api.Reading, in *statusInput, localizer api.Localizer) (*huma.StreamResponse, error) {
+	letter, err := r.Letterhead(localizer.Translate("IT status"), "", localizer)
 	if err != nil {
 		return nil, err
 	}
 	page := htmldoc.New(letter)
-	buildStatusBoard(r, in.Days).render(page, reader, true)
+	buildStatusBoard(r, in.Days).render(page, localizer, true)
 	return api.Download(api.MediaHTML, "status.html", func(_ context.Context, w io.Writer) error { return page.Write(w) }), nil
 }
 
-func downloadStatusPDF(_ context.Context, r *api.Reading, _ *api.Reader, reader api.Localizer) (*huma.StreamResponse, error) {
-	letter, err := r.Letterhead(reader.Translate("IT status"), "", reader)
+func downloadStatusPDF(_ context.Context, r *api.Reading, _ *api.Reader, localizer api.Localizer) (*huma.StreamResponse, error) {
+	letter, err := r.Letterhead(localizer.Translate("IT status"), "", localizer)
 	if err != nil {
 		return nil, err
 	}
 	letter.Large = true
 	p := pdf.New(letter)
-	buildStatusBoard(r, 1).render(p, reader, false)
+	buildStatusBoard(r, 1).render(p, localizer, false)
 	return api.DownloadPDF(letter.Title, p)
 }

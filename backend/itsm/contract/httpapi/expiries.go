@@ -53,7 +53,7 @@ type EndingList struct {
 
 type expiriesInput struct {
 	api.Zoned
-	Days int `query:"days" doc:"how far ahead" default:"90" minimum:"1" maximum:"3660"`
+	Days int `query:"days" doc:"how many days to look ahead" default:"90" minimum:"1" maximum:"3660"`
 }
 
 type expiriesExportInput struct {

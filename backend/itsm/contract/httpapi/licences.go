@@ -32,7 +32,7 @@ type LicencePart struct {
 	Licence    api.Ref `json:"licence"`
 	Seats      int     `json:"seats"`
 	ValidUntil string  `json:"validUntil,omitempty"`
-	Counts     bool    `json:"counts" doc:"it is valid today"`
+	Counts     bool    `json:"counts" doc:"the licence is valid today"`
 }
 
 // LicencePosition compares the seats owned for a program with the seats used.

@@ -42,7 +42,7 @@ func (s routes) registerBillingHistory(router huma.API) {
 		"Prices, rates and shares of a contract, licence, supply, budget or customer over time", api.WithReading(s.Server, api.Localized(billingHistory)))
 }
 
-func billingHistory(ctx context.Context, r *api.Reading, in *api.LocalizedByID, reader api.Localizer) (BillingHistory, error) {
+func billingHistory(ctx context.Context, r *api.Reading, in *api.LocalizedByID, localizer api.Localizer) (BillingHistory, error) {
 	history := BillingHistory{Inputs: []BillingInput{}}
 	state, err := r.FindAny(ctx, in.ID)
 	if err != nil {
@@ -51,7 +51,7 @@ func billingHistory(ctx context.Context, r *api.Reading, in *api.LocalizedByID, 
 	for _, input := range finance.InputsOf(state.Kind) {
 		one := BillingInput{Field: input.Date, Versions: []BillingVersion{}}
 		for _, v := range financeservice.Timeline(r.Shelf, state, input, r.AsOf) {
-			version := BillingVersion{From: api.FormatDate(v.From), Text: cmp.Or(versionText(r, state.Kind, input, v, reader), "–")}
+			version := BillingVersion{From: api.FormatDate(v.From), Text: cmp.Or(versionText(r, state.Kind, input, v, localizer), "–")}
 			if !v.From.IsZero() {
 				version.Value = v.From.Stored(r.Desk.ZoneOf(state.Space))
 			}
@@ -62,9 +62,9 @@ func billingHistory(ctx context.Context, r *api.Reading, in *api.LocalizedByID, 
 	return history, nil
 }
 
-func versionText(r *api.Reading, kind string, input finance.Input, v finance.Version, reader api.Localizer) string {
+func versionText(r *api.Reading, kind string, input finance.Input, v finance.Version, localizer api.Localizer) string {
 	if v.Archived() {
-		return reader.Translate("Archived")
+		return localizer.Translate("Archived")
 	}
 	books := financeconfig.BooksOf(r.Config.Words().Configuration())
 	var parts []string
@@ -74,10 +74,10 @@ func versionText(r *api.Reading, kind string, input finance.Input, v finance.Ver
 		}
 		switch field {
 		case contract.FieldPrice, finance.FieldHourly:
-			amount := reader.Number(float64(v.Integer(field))/api.MoneyScale, 2)
+			amount := localizer.Number(float64(v.Integer(field))/api.MoneyScale, 2)
 			parts = append(parts, api.JoinNonEmpty(" ", amount, cmp.Or(v.Text(finance.FieldCurrency), books.Currency)))
 		case contract.FieldPeriod, finance.FieldSplit:
-			parts = append(parts, reader.Translate(r.Label(kind, field, v.Text(field))))
+			parts = append(parts, localizer.Translate(r.Label(kind, field, v.Text(field))))
 		case finance.FieldLinkedServices, customer.FieldServices:
 			var names []string
 			for _, id := range v.Refs(field) {
@@ -85,15 +85,15 @@ func versionText(r *api.Reading, kind string, input finance.Input, v finance.Ver
 			}
 			parts = append(parts, api.JoinNonEmpty(", ", names...))
 		case identity.FieldMembers:
-			parts = append(parts, reader.Labelled("Members", strconv.Itoa(len(v.Texts(field)))))
+			parts = append(parts, localizer.Labelled("Members", strconv.Itoa(len(v.Texts(field)))))
 		case customer.FieldContacts:
-			parts = append(parts, reader.Labelled("Contacts", strconv.Itoa(len(v.Texts(field)))))
+			parts = append(parts, localizer.Labelled("Contacts", strconv.Itoa(len(v.Texts(field)))))
 		case customer.FieldGroups:
 			parts = append(parts, api.JoinNonEmpty(", ", v.Texts(field)...))
 		}
 	}
 	if end := v.Day(input.End); v.OneOff() && !end.IsZero() {
-		parts = append(parts, reader.Translate("until")+" "+reader.Date(end.Midnight(reader.Location)))
+		parts = append(parts, localizer.Translate("until")+" "+localizer.Date(end.Midnight(localizer.Location)))
 	}
 	return api.JoinNonEmpty(" · ", parts...)
 }

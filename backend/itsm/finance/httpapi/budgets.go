@@ -26,8 +26,8 @@ type BudgetLine struct {
 	Budget  api.Ref  `json:"budget"`
 	Service *api.Ref `json:"service,omitempty"`
 	From    string   `json:"from"`
-	To      string   `json:"to" doc:"not included"`
-	Period  string   `json:"period" doc:"in words"`
+	To      string   `json:"to" doc:"the end of the period, exclusive"`
+	Period  string   `json:"period" doc:"as display text"`
 	finance.Spending
 }
 
@@ -40,10 +40,10 @@ func (s routes) registerBudgets(router huma.API) {
 	api.Handle(router, http.MethodGet, "/budgets", "list-budgets", "Budgets against actual, with forecast, in cents", api.WithReading(s.Server, api.Localized(ListBudgets)))
 }
 
-func ListBudgets(ctx context.Context, r *api.Reading, in *BudgetsInput, reader api.Localizer) (BudgetList, error) {
+func ListBudgets(ctx context.Context, r *api.Reading, in *BudgetsInput, localizer api.Localizer) (BudgetList, error) {
 	books := financeconfig.BooksOf(r.Config.Words().Configuration())
-	list, budgets := BudgetList{Currency: books.Currency, Budgets: []BudgetLine{}}, loadBudgets(r, reader.Location)
-	on, err := api.ParsePeriodBound(in.On, r.AsOf, reader.Location)
+	list, budgets := BudgetList{Currency: books.Currency, Budgets: []BudgetLine{}}, loadBudgets(r, localizer.Location)
+	on, err := api.ParsePeriodBound(in.On, r.AsOf, localizer.Location)
 	if err != nil || len(budgets) == 0 {
 		return list, err
 	}
@@ -53,9 +53,9 @@ func ListBudgets(ctx context.Context, r *api.Reading, in *BudgetsInput, reader a
 		return list, err
 	}
 	var ledger []finance.Entry
-	ledger, list.Notes = Ledger(r, budgets[len(budgets)-1].From, last.End(), reader)
+	ledger, list.Notes = Ledger(r, budgets[len(budgets)-1].From, last.End(), localizer)
 	for _, b := range budgets {
-		period := reader.Period(metrics.Period{From: b.From.Midnight(reader.Location), To: b.End().Midnight(reader.Location)})
+		period := localizer.Period(metrics.Period{From: b.From.Midnight(localizer.Location), To: b.End().Midnight(localizer.Location)})
 		list.Budgets = append(list.Budgets, BudgetLine{*r.Ref(b.ID), r.Ref(b.Service), b.From.String(), b.End().String(), period, b.On(sla.DateOf(on), ledger)})
 	}
 	return list, nil

@@ -40,8 +40,8 @@ func CostModels(r *api.Reading, zone *time.Location) (all []finance.Budget) {
 }
 
 // Ledger returns all costs of the days in [from, to), with notes on those that it could not price.
-func Ledger(r *api.Reading, from, to sla.Date, reader api.Localizer) (entries []finance.Entry, notes []string) {
-	zone := reader.Location
+func Ledger(r *api.Reading, from, to sla.Date, localizer api.Localizer) (entries []finance.Entry, notes []string) {
+	zone := localizer.Location
 	payments, unpriced := visitPayments(r, metrics.Period{From: from.Midnight(zone), To: to.Midnight(zone)})
 	for _, state := range r.AllWithArchived(contract.Contract) {
 		if slices.Contains(finance.SignedStates(), state.Text(trait.FieldStatus)) {
@@ -64,10 +64,10 @@ func Ledger(r *api.Reading, from, to sla.Date, reader api.Localizer) (entries []
 	books := financeconfig.BooksOf(r.Config.Words().Configuration())
 	entries, unrated := finance.Ledger(slices.DeleteFunc(payments, func(p finance.Payment) bool { return !r.InSites(p.Of) }), books.Currency, rates, from, to)
 	for _, p := range slices.CompactFunc(unrated, func(a, b *finance.Payment) bool { return a.Of == b.Of }) {
-		notes = append(notes, reader.Translatef("Left out: a payment in %s on %s, for lack of an exchange rate.", p.Currency, reader.Date(p.On.Midnight(zone))))
+		notes = append(notes, localizer.Translatef("Left out: a payment in %s on %s, for lack of an exchange rate.", p.Currency, localizer.Date(p.On.Midnight(zone))))
 	}
 	if unpriced > 0 {
-		notes = append(notes, reader.Translatef("Left out: %s of work, for which no budget names a rate.", reader.Duration(unpriced)))
+		notes = append(notes, localizer.Translatef("Left out: %s of work, for which no budget names a rate.", localizer.Duration(unpriced)))
 	}
 	return entries, notes
 }

@@ -16,7 +16,7 @@ import (
 
 // AuditView has the samples and the findings of an audit.
 type AuditView struct {
-	Samples  []AuditSample    `json:"samples" doc:"none without a seed"`
+	Samples  []AuditSample    `json:"samples" doc:"empty if the audit has no seed"`
 	Findings []api.LinkedView `json:"findings"`
 }
 
@@ -34,24 +34,26 @@ func (s routes) registerAudits(router huma.API) {
 	api.HandleDownload(router, "/audits/{id}/pack", "audit-pack", "One sealed page with records, evidence and the whole agreed history", "text/html", api.WithDocument(s.Server, downloadAuditPack))
 }
 
-func getAudit(ctx context.Context, r *api.Reading, in *api.LocalizedByID, reader api.Localizer) (AuditView, error) {
+func getAudit(ctx context.Context, r *api.Reading, in *api.LocalizedByID, localizer api.Localizer) (AuditView, error) {
 	state, err := r.Find(ctx, governance.KindAudit, in.ID)
 	if err != nil {
 		return AuditView{}, err
 	}
-	return AuditView{drawSamples(ctx, r, state, reader), r.LinkedViews(r.Shelf.Naming(governance.KindFinding, governance.FieldAudit, state.ID))}, nil
+	return AuditView{drawSamples(ctx, r, state, localizer), r.LinkedViews(r.Shelf.Naming(governance.KindFinding, governance.FieldAudit, state.ID))}, nil
 }
 
 // drawSamples draws a reproducible sample from each list of an audit. It returns none if the audit has no seed.
-func drawSamples(ctx context.Context, r *api.Reading, of *record.State, reader api.Localizer) []AuditSample {
+func drawSamples(ctx context.Context, r *api.Reading, of *record.State, localizer api.Localizer) []AuditSample {
 	samples, seed := []AuditSample{}, of.Text(governance.FieldSeed)
 	if seed == "" {
 		return samples
 	}
-	day := func(field string) string { return governance.DayOf(of, field, reader.Location).Format(time.DateOnly) }
+	day := func(field string) string {
+		return governance.DayOf(of, field, localizer.Location).Format(time.DateOnly)
+	}
 	size := int(min(cmp.Or(of.Integer(governance.FieldSize), governance.UsualSample), governance.SampleMax))
 	for _, list := range of.Texts(governance.FieldSampled) {
-		ids, err := queryAllIDs(ctx, r, list, reader, "created:"+day(governance.FieldFrom)+".."+day(governance.FieldUntil))
+		ids, err := queryAllIDs(ctx, r, list, localizer, "created:"+day(governance.FieldFrom)+".."+day(governance.FieldUntil))
 		sample, idByNumber := AuditSample{List: list, Population: len(ids), Records: []api.LinkedView{}}, map[string]record.ID{}
 		if err != nil {
 			sample.Mistake = fault.SentenceOf(err)

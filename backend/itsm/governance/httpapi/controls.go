@@ -20,7 +20,7 @@ import (
 // ControlView says whether a control is effective.
 type ControlView struct {
 	Record   api.LinkedView   `json:"record"`
-	Light    governance.Light `json:"light" enum:"none,green,amber,red" doc:"the worst of its proofs"`
+	Light    governance.Light `json:"light" enum:"none,green,amber,red" doc:"the worst of its results"`
 	LastHeld time.Time        `json:"lastHeld,omitzero"`
 	Owner    string           `json:"owner"`
 	Level    string           `json:"level"`
@@ -57,21 +57,21 @@ func evaluationCacheOf(r *api.Reading) evaluationCache {
 	})
 }
 
-func lastTest(r *api.Reading, control *record.State, reader api.Localizer) governance.Test {
-	return governance.LastTest(control, r.Shelf.Naming(governance.KindEvidence, governance.FieldControl, control.ID), r.AsOf.In(reader.Location))
+func lastTest(r *api.Reading, control *record.State, localizer api.Localizer) governance.Test {
+	return governance.LastTest(control, r.Shelf.Naming(governance.KindEvidence, governance.FieldControl, control.ID), r.AsOf.In(localizer.Location))
 }
 
-func evaluateControl(ctx context.Context, r *api.Reading, state *record.State, reader api.Localizer) ControlView {
+func evaluateControl(ctx context.Context, r *api.Reading, state *record.State, localizer api.Localizer) ControlView {
 	if view, known := evaluationCacheOf(r).controls[state.ID]; known {
 		return view
 	}
-	test := lastTest(r, state, reader)
+	test := lastTest(r, state, localizer)
 	view := ControlView{
 		Record: r.LinkedView(state.ID), Owner: r.Desk.NameOf(state.Ref(trait.FieldOwner)),
-		Level: state.Text(governance.FieldLevel), Aim: state.Text(governance.FieldAim), Proofs: automatedTests(ctx, r, state, reader),
+		Level: state.Text(governance.FieldLevel), Aim: state.Text(governance.FieldAim), Proofs: automatedTests(ctx, r, state, localizer),
 	}
 	if test.Light != governance.Unlit {
-		view.Proofs = append(view.Proofs, manualTestResult(r, test, reader))
+		view.Proofs = append(view.Proofs, manualTestResult(r, test, localizer))
 	}
 	var lights []governance.Light
 	for _, proof := range view.Proofs {
@@ -84,30 +84,30 @@ func evaluateControl(ctx context.Context, r *api.Reading, state *record.State, r
 }
 
 // automatedTests evaluates a control's indicator, metric target and must-be-empty list, where it has them.
-func automatedTests(ctx context.Context, r *api.Reading, control *record.State, reader api.Localizer) []Proof {
+func automatedTests(ctx context.Context, r *api.Reading, control *record.State, localizer api.Localizer) []Proof {
 	proofs := []Proof{}
 	if key := control.Text(governance.FieldIndicator); key != "" {
-		proofs = append(proofs, evaluateIndicator(ctx, r, key, reader))
+		proofs = append(proofs, evaluateIndicator(ctx, r, key, localizer))
 	}
-	if g := reportingapi.ComputeGauge(ctx, r, control, reportingapi.QuestionOf(control), reader); g.Figure != "" {
-		proofs = append(proofs, gaugeResult(&g, reader))
+	if g := reportingapi.ComputeGauge(ctx, r, control, reportingapi.QuestionOf(control), localizer); g.Figure != "" {
+		proofs = append(proofs, gaugeResult(&g, localizer))
 	}
 	if list := control.Text(governance.FieldEmptyList); list != "" {
-		proofs = append(proofs, emptyListResult(ctx, r, list, reader))
+		proofs = append(proofs, emptyListResult(ctx, r, list, localizer))
 	}
 	return proofs
 }
 
-func manualTestResult(r *api.Reading, test governance.Test, reader api.Localizer) Proof {
-	proof := Proof{Label: reader.Translate("Last test"), Light: test.Light, Text: reader.Translate("never tested")}
+func manualTestResult(r *api.Reading, test governance.Test, localizer api.Localizer) Proof {
+	proof := Proof{Label: localizer.Translate("Last test"), Light: test.Light, Text: localizer.Translate("never tested")}
 	if test.Evidence == nil {
 		return proof
 	}
-	proof.Records, proof.Text = []api.LinkedView{r.LinkedView(test.Evidence.ID)}, reader.Translatef("valid until %s", reader.Date(test.Until))
+	proof.Records, proof.Text = []api.LinkedView{r.LinkedView(test.Evidence.ID)}, localizer.Translatef("valid until %s", localizer.Date(test.Until))
 	if test.Evidence.Text(governance.FieldResult) != governance.Passed {
-		proof.Text = reader.Translate("not passed")
+		proof.Text = localizer.Translate("not passed")
 	} else if test.Light == governance.Red {
-		proof.Text = reader.Translatef("expired after %s", reader.Date(test.Until))
+		proof.Text = localizer.Translatef("expired after %s", localizer.Date(test.Until))
 	}
 	return proof
 }
@@ -122,7 +122,7 @@ func linkedControls(r *api.Reading, state *record.State) (controls []*record.Sta
 	return controls
 }
 
-func listControls(ctx context.Context, r *api.Reading, in *controlsInput, reader api.Localizer) (ControlList, error) {
+func listControls(ctx context.Context, r *api.Reading, in *controlsInput, localizer api.Localizer) (ControlList, error) {
 	list, controls := ControlList{[]ControlView{}}, r.Shelf.All(governance.KindControl, nil)
 	if in.Of != "" {
 		of, err := r.FindAny(ctx, in.Of)
@@ -133,7 +133,7 @@ func listControls(ctx context.Context, r *api.Reading, in *controlsInput, reader
 	}
 	for _, light := range governance.WorstFirst() {
 		for _, control := range controls {
-			if view := evaluateControl(ctx, r, control, reader); view.Light == light {
+			if view := evaluateControl(ctx, r, control, localizer); view.Light == light {
 				list.Controls = append(list.Controls, view)
 			}
 		}
@@ -141,16 +141,16 @@ func listControls(ctx context.Context, r *api.Reading, in *controlsInput, reader
 	return list, nil
 }
 
-func getControl(ctx context.Context, r *api.Reading, in *api.LocalizedByID, reader api.Localizer) (ControlView, error) {
+func getControl(ctx context.Context, r *api.Reading, in *api.LocalizedByID, localizer api.Localizer) (ControlView, error) {
 	state, err := r.Find(ctx, governance.KindControl, in.ID)
 	if err != nil {
 		return ControlView{}, err
 	}
-	view := evaluateControl(ctx, r, state, reader)
+	view := evaluateControl(ctx, r, state, localizer)
 	view.Evidence = r.LinkedViews(r.Shelf.Naming(governance.KindEvidence, governance.FieldControl, state.ID))
 	frameworks, err := governanceconfig.Frameworks(r.Config.Words().Configuration())
 	for _, written := range governance.Served(state) {
-		view.Serves = append(view.Serves, describeRequirement(frameworks, written, reader))
+		view.Serves = append(view.Serves, describeRequirement(frameworks, written, localizer))
 	}
 	return view, err
 }

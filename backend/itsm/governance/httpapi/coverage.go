@@ -45,7 +45,7 @@ func (s routes) registerCoverage(router huma.API) {
 	api.Handle(router, http.MethodGet, "/coverage/{name}", "coverage", "What serves each entry of a framework", api.WithReading(s.Server, api.Localized(getCoverage)))
 }
 
-func getCoverage(ctx context.Context, r *api.Reading, in *coverageInput, reader api.Localizer) (view FrameworkCoverage, err error) {
+func getCoverage(ctx context.Context, r *api.Reading, in *coverageInput, localizer api.Localizer) (view FrameworkCoverage, err error) {
 	frameworks, err := governanceconfig.Frameworks(r.Config.Words().Configuration())
 	var keys []string
 	for _, one := range frameworks {
@@ -61,13 +61,13 @@ func getCoverage(ctx context.Context, r *api.Reading, in *coverageInput, reader 
 		serving := slices.DeleteFunc(slices.Clone(controls), func(control *record.State) bool {
 			return !slices.ContainsFunc(governance.Served(control), func(reference string) bool { return frameworks[at].Means(reference, entry.Number) })
 		})
-		covered := requirementCoverage(ctx, r, entry, serving, reader)
+		covered := requirementCoverage(ctx, r, entry, serving, localizer)
 		view.Entries = append(view.Entries, covered)
 		counts[covered.Tier]++
 	}
 	for _, tier := range governance.Tiers() {
 		if counts[tier] > 0 {
-			view.Tiers = append(view.Tiers, api.FacetCount{Key: tier, Label: reader.Translate(tierLabels[tier]), Count: counts[tier]})
+			view.Tiers = append(view.Tiers, api.FacetCount{Key: tier, Label: localizer.Translate(tierLabels[tier]), Count: counts[tier]})
 		}
 	}
 	return view, nil
@@ -78,18 +78,18 @@ var tierLabels = map[string]string{
 	"data": "driven by data", "register": "kept as a register", "reference": "for reference",
 }
 
-func requirementCoverage(ctx context.Context, r *api.Reading, entry governance.Requirement, controls []*record.State, reader api.Localizer) CoveredEntry {
+func requirementCoverage(ctx context.Context, r *api.Reading, entry governance.Requirement, controls []*record.State, localizer api.Localizer) CoveredEntry {
 	view := CoveredEntry{
-		Number: entry.Number, Title: requirementTitle(reader, entry), Tier: cmp.Or(entry.Tier, "register"), Indicator: entry.Indicator,
+		Number: entry.Number, Title: requirementTitle(localizer, entry), Tier: cmp.Or(entry.Tier, "register"), Indicator: entry.Indicator,
 		Kinds: append([]string{}, entry.Kinds...), Controls: []ControlView{},
 	}
 	var lights []governance.Light
 	for _, state := range controls {
-		control := evaluateControl(ctx, r, state, reader)
+		control := evaluateControl(ctx, r, state, localizer)
 		view.Controls, lights = append(view.Controls, control), append(lights, control.Light)
 	}
 	if entry.Indicator != "" {
-		view.Proof, view.Tier = new(evaluateIndicator(ctx, r, entry.Indicator, reader)), cmp.Or(entry.Tier, "data")
+		view.Proof, view.Tier = new(evaluateIndicator(ctx, r, entry.Indicator, localizer)), cmp.Or(entry.Tier, "data")
 		lights = append(lights, view.Proof.Light)
 	}
 	view.Light = governance.Worst(lights)
@@ -104,13 +104,13 @@ func requirementTitle(s api.Localizer, entry governance.Requirement) string {
 }
 
 // describeRequirement expands a control's reference to a requirement into the framework's name, the number and the title.
-func describeRequirement(frameworks []governance.Framework, reference string, reader api.Localizer) string {
+func describeRequirement(frameworks []governance.Framework, reference string, localizer api.Localizer) string {
 	for _, framework := range frameworks {
 		for _, entry := range framework.Entries {
 			if framework.Means(reference, entry.Number) {
-				return framework.Label + " " + entry.Number + ": " + requirementTitle(reader, entry)
+				return framework.Label + " " + entry.Number + ": " + requirementTitle(localizer, entry)
 			}
 		}
 	}
-	return reader.Translatef("%s is in no framework.", reference)
+	return localizer.Translatef("%s is in no framework.", reference)
 }

@@ -25,7 +25,7 @@ type RemovedPlace struct {
 type removalsInput struct {
 	Body struct {
 		Places []RemovedPlace `json:"places" maxItems:"2000"`
-		Why    string         `json:"why" doc:"stays in the history"`
+		Why    string         `json:"why" doc:"the reason, which stays in the history"`
 	}
 }
 

@@ -24,19 +24,19 @@ type Proof struct {
 	Label   string           `json:"label"`
 	Light   governance.Light `json:"light" enum:"none,green,amber,red"`
 	Text    string           `json:"text"`
-	Records []api.LinkedView `json:"records,omitempty" doc:"the first 20 that fail, then those without data, or the evidence that counts"`
+	Records []api.LinkedView `json:"records,omitempty" doc:"up to 20 records: failing ones, then those without data; or the evidence of the last test"`
 	Unknown int              `json:"unknown" doc:"how many records had no data; they never count as passed"`
 }
 
 const maxFailingShown = 20
 
 // listQuery converts a list expression, which is a kind followed by filters, to a query. Dates use the localizer's time zone.
-func listQuery(ctx context.Context, r *api.Reading, expression string, reader api.Localizer, more ...string) (*query.Table, query.Request, error) {
+func listQuery(ctx context.Context, r *api.Reading, expression string, localizer api.Localizer, more ...string) (*query.Table, query.Request, error) {
 	kind, filters := governance.ReadList(expression)
 	if called, known := r.Kinds.Called(kind); known {
 		kind = called.Name
 	}
-	_, q, _, err := r.BuildQuery(ctx, "api.writtenList", &api.RecordsChoice{Kind: []string{kind}, View: "all", Filter: append(filters, more...), Zone: reader.Location.String()})
+	_, q, _, err := r.BuildQuery(ctx, "api.writtenList", &api.RecordsChoice{Kind: []string{kind}, View: "all", Filter: append(filters, more...), Zone: localizer.Location.String()})
 	if err != nil {
 		return nil, q, err
 	}
@@ -45,8 +45,8 @@ func listQuery(ctx context.Context, r *api.Reading, expression string, reader ap
 }
 
 // queryAllIDs returns all records that match a list expression and the additional filters.
-func queryAllIDs(ctx context.Context, r *api.Reading, expression string, reader api.Localizer, more ...string) ([]record.ID, error) {
-	table, q, err := listQuery(ctx, r, expression, reader, more...)
+func queryAllIDs(ctx context.Context, r *api.Reading, expression string, localizer api.Localizer, more ...string) ([]record.ID, error) {
+	table, q, err := listQuery(ctx, r, expression, localizer, more...)
 	if err != nil {
 		return nil, err
 	}
@@ -54,8 +54,8 @@ func queryAllIDs(ctx context.Context, r *api.Reading, expression string, reader 
 }
 
 // queryFirstPage returns the first maxFailingShown records that match a list expression, and the total.
-func queryFirstPage(ctx context.Context, r *api.Reading, expression string, reader api.Localizer) (first []api.LinkedView, all int, err error) {
-	table, q, err := listQuery(ctx, r, expression, reader)
+func queryFirstPage(ctx context.Context, r *api.Reading, expression string, localizer api.Localizer) (first []api.LinkedView, all int, err error) {
+	table, q, err := listQuery(ctx, r, expression, localizer)
 	if err != nil {
 		return nil, 0, err
 	}
@@ -70,7 +70,7 @@ func queryFirstPage(ctx context.Context, r *api.Reading, expression string, read
 }
 
 // evaluateIndicator evaluates an indicator once per request. If the evaluation fails, the result is red and gives the reason.
-func evaluateIndicator(ctx context.Context, r *api.Reading, key string, reader api.Localizer) Proof {
+func evaluateIndicator(ctx context.Context, r *api.Reading, key string, localizer api.Localizer) Proof {
 	if result, known := evaluationCacheOf(r).proofs[key]; known {
 		return result
 	}
@@ -79,39 +79,39 @@ func evaluateIndicator(ctx context.Context, r *api.Reading, key string, reader a
 		return Proof{Label: key, Light: governance.Unlit}
 	}
 	indicator := governance.Indicators()[at]
-	result, err := computeIndicator(ctx, r, indicator, reader)
+	result, err := computeIndicator(ctx, r, indicator, localizer)
 	if err != nil {
 		result = Proof{Light: governance.Red, Text: fault.SentenceOf(err)}
 	}
-	if result.Label = reader.Translate(indicator.Label); result.Light == governance.Unlit && result.Unknown == 0 {
-		result.Text = reader.Translate("nothing to judge yet")
+	if result.Label = localizer.Translate(indicator.Label); result.Light == governance.Unlit && result.Unknown == 0 {
+		result.Text = localizer.Translate("nothing to judge yet")
 	}
 	evaluationCacheOf(r).proofs[key] = result
 	return result
 }
 
-func computeIndicator(ctx context.Context, r *api.Reading, indicator governance.Indicator, reader api.Localizer) (result Proof, err error) {
+func computeIndicator(ctx context.Context, r *api.Reading, indicator governance.Indicator, localizer api.Localizer) (result Proof, err error) {
 	switch {
 	case indicator.Figure != "":
-		report, err := reportingapi.ComputeReport(ctx, r, indicator.Figure, reportingapi.Asking{Period: reportingapi.TrendPeriod}, reportingapi.Tracing{}, reader)
+		report, err := reportingapi.ComputeReport(ctx, r, indicator.Figure, reportingapi.Asking{Period: reportingapi.TrendPeriod}, reportingapi.Tracing{}, localizer)
 		g := reportingapi.Gauge{Report: &report, Target: strconv.Itoa(indicator.Target) + " %"}
 		if report.Total != nil {
 			g.Reached = new(*report.Total >= float64(indicator.Target))
 		}
-		return gaugeResult(&g, reader), err
+		return gaugeResult(&g, localizer), err
 	case indicator.Of == "":
-		return backupResult(ctx, r, reader), nil
+		return backupResult(ctx, r, localizer), nil
 	}
 	var found indicatorTally
 	if indicator.Failing != "" {
-		found, err = tallyByFilter(ctx, r, indicator, reader)
+		found, err = tallyByFilter(ctx, r, indicator, localizer)
 	} else {
-		found, err = tallyByInspection(ctx, r, indicator, reader)
+		found, err = tallyByInspection(ctx, r, indicator, localizer)
 	}
 	if kind, _ := governance.ReadList(indicator.Of); kind == governance.KindFinding && found.all == 0 && hasCompletedAudit(r) {
-		return Proof{Light: governance.Green, Text: reader.Translate("no open findings after a completed audit")}, err
+		return Proof{Light: governance.Green, Text: localizer.Translate("no open findings after a completed audit")}, err
 	}
-	return tallyResult(r, found, reader), err
+	return tallyResult(r, found, localizer), err
 }
 
 // indicatorTally counts the records that an indicator covers, and lists those that fail or have no data.
@@ -121,10 +121,10 @@ type indicatorTally struct {
 }
 
 // tallyByFilter evaluates an indicator that list filters can decide.
-func tallyByFilter(ctx context.Context, r *api.Reading, indicator governance.Indicator, reader api.Localizer) (found indicatorTally, err error) {
-	judged, err := queryAllIDs(ctx, r, indicator.Of, reader)
+func tallyByFilter(ctx context.Context, r *api.Reading, indicator governance.Indicator, localizer api.Localizer) (found indicatorTally, err error) {
+	judged, err := queryAllIDs(ctx, r, indicator.Of, localizer)
 	if err == nil && len(judged) > 0 {
-		found.failing, err = queryAllIDs(ctx, r, indicator.Failing, reader)
+		found.failing, err = queryAllIDs(ctx, r, indicator.Failing, localizer)
 	}
 	if err == nil && indicator.Expected != "" {
 		hasData := make(map[record.ID]bool, len(judged))
@@ -135,21 +135,21 @@ func tallyByFilter(ctx context.Context, r *api.Reading, indicator governance.Ind
 		for _, class := range asset.Sorts(assetconfig.Classes(r.Config.Words().Configuration()), indicator.Class) {
 			classes = append(classes, asset.FieldClass+":"+class)
 		}
-		found.unknown, err = queryAllIDs(ctx, r, indicator.Expected, reader, classes...)
+		found.unknown, err = queryAllIDs(ctx, r, indicator.Expected, localizer, classes...)
 		found.unknown = slices.DeleteFunc(found.unknown, func(id record.ID) bool { return hasData[id] })
 	}
 	found.all = len(judged) + len(found.unknown)
 	return found, err
 }
 
-func tallyResult(r *api.Reading, found indicatorTally, reader api.Localizer) Proof {
+func tallyResult(r *api.Reading, found indicatorTally, localizer api.Localizer) Proof {
 	failing, unknown := len(found.failing), len(found.unknown)
 	result := Proof{
 		Light: governance.LightWithUnknown(failing, unknown, found.all), Unknown: unknown,
-		Text: reader.Translatef("true of %d of %d", found.all-failing-unknown, found.all),
+		Text: localizer.Translatef("true of %d of %d", found.all-failing-unknown, found.all),
 	}
 	if unknown > 0 {
-		result.Text += ", " + reader.Translatef("no data for %d", unknown)
+		result.Text += ", " + localizer.Translatef("no data for %d", unknown)
 	}
 	for _, id := range slices.Concat(found.failing, found.unknown)[:min(failing+unknown, maxFailingShown)] {
 		result.Records = append(result.Records, r.LinkedView(id))
@@ -163,31 +163,31 @@ func hasCompletedAudit(r *api.Reading) bool {
 }
 
 // emptyListResult evaluates a list that must be empty. If no record of its kind exists at all, an empty list is no evidence.
-func emptyListResult(ctx context.Context, r *api.Reading, list string, reader api.Localizer) Proof {
-	first, count, err := queryFirstPage(ctx, r, list, reader)
+func emptyListResult(ctx context.Context, r *api.Reading, list string, localizer api.Localizer) Proof {
+	first, count, err := queryFirstPage(ctx, r, list, localizer)
 	if err != nil {
 		return Proof{Label: list, Light: governance.Red, Text: fault.SentenceOf(err)}
 	}
-	result := Proof{Label: list, Light: governance.Red, Text: reader.Labelled("Count", strconv.Itoa(count)), Records: first}
+	result := Proof{Label: list, Light: governance.Red, Text: localizer.Labelled("Count", strconv.Itoa(count)), Records: first}
 	if count > 0 {
 		return result
 	}
 	kind, _ := governance.ReadList(list)
-	_, recorded, err := queryFirstPage(ctx, r, kind, reader)
+	_, recorded, err := queryFirstPage(ctx, r, kind, localizer)
 	called, known := r.Kinds.Called(kind)
 	if err == nil && recorded > 0 || known && called.Name == governance.KindFinding && hasCompletedAudit(r) {
 		result.Light = governance.Green
 	} else {
-		result.Light, result.Text = governance.Unlit, reader.Translate("nothing to judge yet")
+		result.Light, result.Text = governance.Unlit, localizer.Translate("nothing to judge yet")
 	}
 	return result
 }
 
-func gaugeResult(g *reportingapi.Gauge, reader api.Localizer) Proof {
+func gaugeResult(g *reportingapi.Gauge, localizer api.Localizer) Proof {
 	if g.Mistake != "" {
 		return Proof{Label: g.Figure, Light: governance.Red, Text: g.Mistake}
 	}
-	result := Proof{Label: g.Report.Label, Light: governance.Unlit, Text: api.JoinNonEmpty(" · ", g.Report.Text, reader.Labelled("Target", cmp.Or(g.Target, "–")), g.Report.Period)}
+	result := Proof{Label: g.Report.Label, Light: governance.Unlit, Text: api.JoinNonEmpty(" · ", g.Report.Text, localizer.Labelled("Target", cmp.Or(g.Target, "–")), g.Report.Period)}
 	result.Text = api.JoinNonEmpty(" · ", append([]string{result.Text}, g.Report.Notes...)...)
 	if g.Missed() {
 		result.Light = governance.Red
@@ -198,7 +198,7 @@ func gaugeResult(g *reportingapi.Gauge, reader api.Localizer) Proof {
 }
 
 // backupResult checks the newest backup that a node announced. Nodes announce only backups that passed a trial restore.
-func backupResult(ctx context.Context, r *api.Reading, reader api.Localizer) Proof {
+func backupResult(ctx context.Context, r *api.Reading, localizer api.Localizer) Proof {
 	var last clock.Stamp
 	for _, cluster := range r.Shelf.All(clusterrecovery.Cluster, nil) {
 		rows, err := r.Store.History(ctx, cluster.ID)
@@ -213,9 +213,9 @@ func backupResult(ctx context.Context, r *api.Reading, reader api.Localizer) Pro
 	}
 	switch {
 	case last == 0:
-		return Proof{Light: governance.Red, Text: reader.Translate("no node has made one")}
+		return Proof{Light: governance.Red, Text: localizer.Translate("no node has made one")}
 	case last.Time().Before(r.AsOf.AddDate(0, 0, -7)):
-		return Proof{Light: governance.Red, Text: reader.Date(last.Time())}
+		return Proof{Light: governance.Red, Text: localizer.Date(last.Time())}
 	}
-	return Proof{Light: governance.Green, Text: reader.Date(last.Time())}
+	return Proof{Light: governance.Green, Text: localizer.Date(last.Time())}
 }

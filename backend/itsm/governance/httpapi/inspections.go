@@ -25,12 +25,12 @@ import (
 )
 
 // tallyByInspection evaluates an indicator that no list filter can decide, record by record.
-func tallyByInspection(ctx context.Context, r *api.Reading, indicator governance.Indicator, reader api.Localizer) (found indicatorTally, err error) {
-	ids, err := queryAllIDs(ctx, r, indicator.Of, reader)
+func tallyByInspection(ctx context.Context, r *api.Reading, indicator governance.Indicator, localizer api.Localizer) (found indicatorTally, err error) {
+	ids, err := queryAllIDs(ctx, r, indicator.Of, localizer)
 	if err != nil || len(ids) == 0 {
 		return found, err
 	}
-	inspect, err := newInspector(ctx, r, indicator.Key, reader)
+	inspect, err := newInspector(ctx, r, indicator.Key, localizer)
 	if err != nil {
 		return found, err
 	}
@@ -52,7 +52,7 @@ func tallyByInspection(ctx context.Context, r *api.Reading, indicator governance
 }
 
 // newInspector loads the data that an indicator needs, and returns the function that evaluates one record.
-func newInspector(ctx context.Context, r *api.Reading, indicator string, reader api.Localizer) (func(*record.State) (governance.Verdict, error), error) {
+func newInspector(ctx context.Context, r *api.Reading, indicator string, localizer api.Localizer) (func(*record.State) (governance.Verdict, error), error) {
 	switch indicator {
 	case "plans_exercised":
 		all, err := continuityapi.ComputeReadiness(ctx, r, nil)
@@ -62,7 +62,7 @@ func newInspector(ctx context.Context, r *api.Reading, indicator string, reader 
 			return governance.VerdictOf(overdue, at >= 0), nil
 		}, err
 	case "budgets_kept":
-		all, err := financeapi.ListBudgets(ctx, r, &financeapi.BudgetsInput{On: "today"}, reader)
+		all, err := financeapi.ListBudgets(ctx, r, &financeapi.BudgetsInput{On: "today"}, localizer)
 		return func(state *record.State) (governance.Verdict, error) {
 			at := slices.IndexFunc(all.Budgets, func(b financeapi.BudgetLine) bool { return b.Budget.ID == state.ID.String() })
 			if at < 0 {
@@ -79,7 +79,7 @@ func newInspector(ctx context.Context, r *api.Reading, indicator string, reader 
 		}, nil
 	case "suppliers_reliable":
 		return func(state *record.State) (governance.Verdict, error) {
-			missed, all, err := supplierMisses(ctx, r, state, reader)
+			missed, all, err := supplierMisses(ctx, r, state, localizer)
 			return governance.VerdictOf(governance.LightOf(missed, all) == governance.Red, all > 0), err
 		}, nil
 	case "duties_apart":
@@ -91,12 +91,12 @@ func newInspector(ctx context.Context, r *api.Reading, indicator string, reader 
 		}, nil
 	}
 	return func(state *record.State) (governance.Verdict, error) {
-		return inspectRecord(ctx, r, indicator, state, reader), nil
+		return inspectRecord(ctx, r, indicator, state, localizer), nil
 	}, nil
 }
 
 // inspectRecord evaluates a record for the indicators that need no shared data. An unknown indicator fails.
-func inspectRecord(ctx context.Context, r *api.Reading, indicator string, state *record.State, reader api.Localizer) governance.Verdict {
+func inspectRecord(ctx context.Context, r *api.Reading, indicator string, state *record.State, localizer api.Localizer) governance.Verdict {
 	fails, hasData := true, true
 	switch indicator {
 	case "changes_approved":
@@ -110,10 +110,10 @@ func inspectRecord(ctx context.Context, r *api.Reading, indicator string, state 
 	case "services_valued":
 		fails = len(state.Shown(catalog.FieldValue)) == 0
 	case "targets_reached":
-		g := reportingapi.ComputeGauge(ctx, r, state, reportingapi.QuestionOf(state), reader)
+		g := reportingapi.ComputeGauge(ctx, r, state, reportingapi.QuestionOf(state), localizer)
 		fails, hasData = g.Missed() || g.Mistake != "", g.Reached != nil
 	case "controls_tested":
-		light := lastTest(r, state, reader).Light
+		light := lastTest(r, state, localizer).Light
 		live := cmp.Or(state.Text(governance.FieldIndicator), state.Text(governance.FieldEmptyList), state.Text(reporting.FieldFigure)) != ""
 		if light == governance.Unlit && live {
 			return governance.NotApplicable // it relies on automated evidence and needs no manual tests
@@ -129,14 +129,14 @@ func inspectRecord(ctx context.Context, r *api.Reading, indicator string, state 
 }
 
 // supplierMisses counts a supplier's missed and total targets and deliveries, in the same way as its scorecard.
-func supplierMisses(ctx context.Context, r *api.Reading, of *record.State, reader api.Localizer) (missed, all int, err error) {
+func supplierMisses(ctx context.Context, r *api.Reading, of *record.State, localizer api.Localizer) (missed, all int, err error) {
 	var score contractapi.ScoreView
-	today := sla.DateOf(r.AsOf.In(reader.Location))
-	since := today.Add(-contractapi.ScoredDays).Midnight(reader.Location)
+	today := sla.DateOf(r.AsOf.In(localizer.Location))
+	since := today.Add(-contractapi.ScoredDays).Midnight(localizer.Location)
 	if team := of.Ref(supplier.FieldTeam); team != (record.ID{}) {
 		err = contractapi.ScoreTickets(r.Services, &score, team, since)
 	}
-	err = cmp.Or(err, contractapi.ScoreDeliveries(ctx, r.Services, &score, of.Text(trait.FieldTitle), since, today, reader.Location))
+	err = cmp.Or(err, contractapi.ScoreDeliveries(ctx, r.Services, &score, of.Text(trait.FieldTitle), since, today, localizer.Location))
 	missed = score.Broken + score.Late
 	return missed, missed + score.Kept + score.OnTime, err
 }

@@ -61,24 +61,24 @@ func (s routes) registerPrivacy(router huma.API) {
 // personalDataSearch searches all records for one person.
 type personalDataSearch struct {
 	*api.Reading
-	reader   api.Localizer
-	person   record.ID
-	names    governance.Names
-	found    PersonalData
-	files    textextract.Reader
-	searched map[record.Hash]searchedFile
-	attached map[record.Hash]int           // how often each file is attached, across all records
-	former   map[record.ID][]record.Change // history entries that overwrote a text that named the person
+	localizer api.Localizer
+	person    record.ID
+	names     governance.Names
+	found     PersonalData
+	files     textextract.Reader
+	searched  map[record.Hash]searchedFile
+	attached  map[record.Hash]int           // how often each file is attached, across all records
+	former    map[record.ID][]record.Change // history entries that overwrote a text that named the person
 }
 
-func searchPersonalData(ctx context.Context, r *api.Reading, in *personalInput, reader api.Localizer) (s *personalDataSearch, err error) {
+func searchPersonalData(ctx context.Context, r *api.Reading, in *personalInput, localizer api.Localizer) (s *personalDataSearch, err error) {
 	person := &record.State{}
 	if id := cmp.Or(in.Person, findPersonByName(r, in.Also)); id != "" {
 		if person, err = r.Find(ctx, identity.Person, id); err != nil {
 			return nil, err
 		}
 	}
-	s = &personalDataSearch{Reading: r, reader: reader, person: person.ID, names: governance.NamesOf(person, in.Also...)}
+	s = &personalDataSearch{Reading: r, localizer: localizer, person: person.ID, names: governance.NamesOf(person, in.Also...)}
 	s.searched, s.attached = map[record.Hash]searchedFile{}, map[record.Hash]int{}
 	if len(s.names.Written) == 0 && in.Person == "" {
 		return nil, fault.New(fault.Invalid, "api.seek", "Choose a person, or write a name of at least three letters.")
@@ -163,7 +163,7 @@ func (s *personalDataSearch) searchRecord(ctx context.Context, state *record.Sta
 	for _, p := range governance.Passages(kind, state) {
 		how, file := s.matchType(ctx, state, &p)
 		if how != "" {
-			if text := passageText(s.Reading, kind, &p, s.reader); text != "" && text != record.Removed {
+			if text := passageText(s.Reading, kind, &p, s.localizer); text != "" && text != record.Removed {
 				matches = append(matches, PersonalPlace{
 					Record: s.LinkedView(state.ID), Field: p.Field.Name, Label: p.Field.Label, Item: api.IDOrEmpty(p.Item),
 					How: how, Text: text, Removable: isErasable(kind.Name, &p), file: file,
@@ -228,8 +228,8 @@ func (s *personalDataSearch) matchType(ctx context.Context, state *record.State,
 	return how, file
 }
 
-func getPersonalData(ctx context.Context, r *api.Reading, in *personalInput, reader api.Localizer) (PersonalData, error) {
-	s, err := searchPersonalData(ctx, r, in, reader)
+func getPersonalData(ctx context.Context, r *api.Reading, in *personalInput, localizer api.Localizer) (PersonalData, error) {
+	s, err := searchPersonalData(ctx, r, in, localizer)
 	if err != nil {
 		return PersonalData{}, err
 	}

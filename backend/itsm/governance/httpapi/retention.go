@@ -59,7 +59,7 @@ func retentionStart(r *api.Reading, state *record.State) time.Time {
 	return time.Time{}
 }
 
-func dryRunRetention(ctx context.Context, r *api.Reading, in *api.LocalizedByID, reader api.Localizer) (run DryRun, err error) {
+func dryRunRetention(ctx context.Context, r *api.Reading, in *api.LocalizedByID, localizer api.Localizer) (run DryRun, err error) {
 	rule, err := r.Find(ctx, governance.KindRetention, in.ID)
 	if err != nil {
 		return run, err
@@ -68,8 +68,8 @@ func dryRunRetention(ctx context.Context, r *api.Reading, in *api.LocalizedByID,
 	if months < 1 || months > 1200 {
 		return run, fault.New(fault.Invalid, "api.dryRun", "Records are kept for 1 to 1,200 months.")
 	}
-	run.Before, run.Records = r.AsOf.In(reader.Location).AddDate(0, -int(months), 0), []api.LinkedView{}
-	ids, err := queryAllIDs(ctx, r, rule.Text(governance.FieldRecords), reader)
+	run.Before, run.Records = r.AsOf.In(localizer.Location).AddDate(0, -int(months), 0), []api.LinkedView{}
+	ids, err := queryAllIDs(ctx, r, rule.Text(governance.FieldRecords), localizer)
 	if err != nil {
 		return run, err
 	}
@@ -119,23 +119,23 @@ func erasableContent(r *api.Reading, state *record.State) (places []RemovedPlace
 	return places
 }
 
-func runRetention(ctx context.Context, r *api.Reading, in *retentionInput, reader api.Localizer) (Removals, error) {
-	run, err := dryRunRetention(ctx, r, &api.LocalizedByID{ByID: in.ByID}, reader)
+func runRetention(ctx context.Context, r *api.Reading, in *retentionInput, localizer api.Localizer) (Removals, error) {
+	run, err := dryRunRetention(ctx, r, &api.LocalizedByID{ByID: in.ByID}, localizer)
 	if err != nil {
 		return Removals{}, err
 	}
 	seen := slices.DeleteFunc(run.places, func(p RemovedPlace) bool { return !slices.Contains(in.Body.Records, p.Record) })
-	why := reader.Translatef("Retention rule: ended before %s", reader.Date(run.Before))
+	why := localizer.Translatef("Retention rule: ended before %s", localizer.Date(run.Before))
 	done, err := eraseAll(ctx, r, seen, why)
 	if done.Removed > 0 {
-		err = cmp.Or(err, logRetentionRun(ctx, r, in.ID, seen[:done.Removed], reader))
+		err = cmp.Or(err, logRetentionRun(ctx, r, in.ID, seen[:done.Removed], localizer))
 	}
 	return done, err
 }
 
 // logRetentionRun adds a note to a rule that lists the records of a run, for auditors. It uses numbers or ids, because the titles were
 // erased.
-func logRetentionRun(ctx context.Context, r *api.Reading, rule string, removed []RemovedPlace, reader api.Localizer) error {
+func logRetentionRun(ctx context.Context, r *api.Reading, rule string, removed []RemovedPlace, localizer api.Localizer) error {
 	state, err := r.Find(ctx, governance.KindRetention, rule)
 	if err != nil {
 		return err
@@ -148,7 +148,7 @@ func logRetentionRun(ctx context.Context, r *api.Reading, rule string, removed [
 		}
 		numbers = append(numbers, cmp.Or(r.LinkedView(entry.record).Number, place.Record))
 	}
-	note := reader.Translatef("Texts and files removed for good: %d, of %s", len(removed), strings.Join(slices.Compact(numbers), ", "))
+	note := localizer.Translatef("Texts and files removed for good: %d, of %s", len(removed), strings.Join(slices.Compact(numbers), ", "))
 	_, err = r.Desk.Append(ctx, r.Actor, state, trait.FieldNotes, record.Named(map[string]record.Value{trait.ItemText: record.Text(note)}))
 	return err
 }

@@ -54,35 +54,35 @@ func (s routes) registerRisks(router huma.API) {
 	api.Handle(router, http.MethodGet, "/risks/{id}", "rated-risk", "A risk with its alternatives compared", api.WithReading(s.Server, api.Localized(getRisk)))
 }
 
-func rateRisk(ctx context.Context, r *api.Reading, state *record.State, reader api.Localizer) RatedRisk {
+func rateRisk(ctx context.Context, r *api.Reading, state *record.State, localizer api.Localizer) RatedRisk {
 	before := governance.ExposureOf(state)
 	view := RatedRisk{Record: r.LinkedView(state.ID), Owner: r.Desk.NameOf(state.Ref(trait.FieldOwner)), Before: before, Now: before}
 	for _, control := range linkedControls(r, state) {
-		if evaluateControl(ctx, r, control, reader).Light.Holds() {
+		if evaluateControl(ctx, r, control, localizer).Light.Holds() {
 			view.Now = view.Now.Lowered(control)
 		}
 	}
 	return view
 }
 
-func getHeatMap(ctx context.Context, r *api.Reading, _ *api.Reader, reader api.Localizer) (HeatMap, error) {
+func getHeatMap(ctx context.Context, r *api.Reading, _ *api.Reader, localizer api.Localizer) (HeatMap, error) {
 	view := HeatMap{Risks: []RatedRisk{}}
 	for cell := range 25 {
 		view.Cells = append(view.Cells, governance.Exposed(5-cell/5, 1+cell%5))
 	}
 	for _, state := range r.Shelf.All(governance.KindRisk, map[string][]string{query.FacetPhase: {string(workflow.Open), string(workflow.Paused)}}) {
-		view.Risks = append(view.Risks, rateRisk(ctx, r, state, reader))
+		view.Risks = append(view.Risks, rateRisk(ctx, r, state, localizer))
 	}
 	slices.SortStableFunc(view.Risks, func(a, b RatedRisk) int { return b.Now.Score - a.Now.Score })
 	return view, nil
 }
 
-func getRisk(ctx context.Context, r *api.Reading, in *api.LocalizedByID, reader api.Localizer) (RatedRisk, error) {
+func getRisk(ctx context.Context, r *api.Reading, in *api.LocalizedByID, localizer api.Localizer) (RatedRisk, error) {
 	state, err := r.Find(ctx, governance.KindRisk, in.ID)
 	if err != nil {
 		return RatedRisk{}, err
 	}
-	view := rateRisk(ctx, r, state, reader)
+	view := rateRisk(ctx, r, state, localizer)
 	books := financeconfig.BooksOf(r.Config.Words().Configuration())
 	view.Currency = books.Currency
 	for _, one := range append([]*record.State{state}, r.Shelf.Naming(governance.KindAlternative, governance.FieldRisk, state.ID)...) {
@@ -101,18 +101,18 @@ func getRisk(ctx context.Context, r *api.Reading, in *api.LocalizedByID, reader 
 // minRecurrences is how often something must go wrong before it suggests a risk.
 const minRecurrences = 3
 
-func riskProposals(ctx context.Context, r *api.Reading, _ *api.Reader, reader api.Localizer) (reportingapi.Proposals, error) {
-	p := reportingapi.NewProposer(r, reader, governance.KindRisk)
+func riskProposals(ctx context.Context, r *api.Reading, _ *api.Reader, localizer api.Localizer) (reportingapi.Proposals, error) {
+	p := reportingapi.NewProposer(r, localizer, governance.KindRisk)
 	proposeOutageRisks(p)
 	for _, state := range r.Shelf.All(governance.KindControl, nil) {
-		control := evaluateControl(ctx, r, state, reader)
+		control := evaluateControl(ctx, r, state, localizer)
 		if at := slices.IndexFunc(control.Proofs, func(proof Proof) bool { return proof.Light == governance.Red }); at >= 0 {
 			reason, fields := control.Proofs[at].Label+": "+control.Proofs[at].Text, map[string]any{governance.FieldControls: []string{control.Record.ID}}
 			p.Add(control.Record.ID, p.Translatef("A control fails: %s", control.Record.Title), reason, fields)
 		}
 	}
 	for _, state := range r.Shelf.All(supplier.Supplier, nil) {
-		missed, all, err := supplierMisses(ctx, r, state, reader)
+		missed, all, err := supplierMisses(ctx, r, state, localizer)
 		if err != nil {
 			return p.All, err
 		}

@@ -15,13 +15,13 @@ import (
 )
 
 // exportSubjectAccess writes the response to a subject access request: the purposes and retention periods, then every match.
-func exportSubjectAccess(ctx context.Context, r *api.Reading, in *personalInput, reader api.Localizer) (*huma.StreamResponse, error) {
-	s, err := searchPersonalData(ctx, r, in, reader)
+func exportSubjectAccess(ctx context.Context, r *api.Reading, in *personalInput, localizer api.Localizer) (*huma.StreamResponse, error) {
+	s, err := searchPersonalData(ctx, r, in, localizer)
 	if err != nil {
 		return nil, err
 	}
-	b := &dossierBuilder{Reading: r, reader: reader}
-	b.Title, b.Language, b.Notes = reader.Translate("Personal data"), in.Language, []string{reader.DateTime(r.AsOf)}
+	b := &dossierBuilder{Reading: r, localizer: localizer}
+	b.Title, b.Language, b.Notes = localizer.Translate("Personal data"), in.Language, []string{localizer.DateTime(r.AsOf)}
 	b.addProcessingActivities()
 	b.Begin(cmp.Or(r.Desk.NameOf(s.person), strings.Join(s.found.Names, ", ")))
 	for rest := s.found.Places; len(rest) > 0; {
@@ -40,12 +40,12 @@ func (b *dossierBuilder) addProcessingActivities() {
 	kind, _ := b.Kinds.Kind(governance.KindProcessing)
 	for i, activity := range b.Shelf.All(governance.KindProcessing, nil) {
 		if i == 0 {
-			b.Begin(b.reader.Translate("What data is kept for"))
+			b.Begin(b.localizer.Translate("What data is kept for"))
 		}
 		sheet := audit.Sheet{Title: activity.Text(trait.FieldTitle)}
 		for _, name := range []string{governance.FieldPurpose, governance.FieldSubjects, governance.FieldData, governance.FieldRecipients, governance.FieldKeptFor} {
 			field, _ := kind.Field(name)
-			sheet.Say(b.reader.Translate(field.Label), activity.Text(name))
+			sheet.Say(b.localizer.Translate(field.Label), activity.Text(name))
 		}
 		b.Add(sheet)
 	}
@@ -54,13 +54,13 @@ func (b *dossierBuilder) addProcessingActivities() {
 // addMatches adds a sheet with the matches of one record.
 func (b *dossierBuilder) addMatches(all []PersonalPlace) {
 	sheet := audit.Sheet{Title: api.JoinNonEmpty(" ", all[0].Record.Number, all[0].Record.Title)}
-	sheet.Say(b.reader.Translate("Created"), b.reader.DateTime(all[0].created))
+	sheet.Say(b.localizer.Translate("Created"), b.localizer.DateTime(all[0].created))
 	for _, place := range all {
-		switch label := b.reader.Translate(place.Label); {
+		switch label := b.localizer.Translate(place.Label); {
 		case place.How == "former":
-			sheet.Say(b.reader.Translatef("%s, formerly", label), place.Text)
+			sheet.Say(b.localizer.Translatef("%s, formerly", label), place.Text)
 		case place.How == "unread":
-			sheet.Say(b.reader.Translate("File that could not be searched, not enclosed"), place.Text)
+			sheet.Say(b.localizer.Translate("File that could not be searched, not enclosed"), place.Text)
 		case place.file != nil:
 			sheet.Files = append(sheet.Files, b.enclose(*place.file))
 		default:

@@ -60,12 +60,12 @@ type TrafficLine struct {
 	Record  api.Ref   `json:"record"`
 	About   *api.Ref  `json:"about,omitempty"`
 	Who     string    `json:"who" doc:"sender or recipient"`
-	Outcome string    `json:"outcome" doc:"in words"`
+	Outcome string    `json:"outcome" doc:"as display text"`
 	Bad     bool      `json:"bad"`
 	Answer  string    `json:"answer,omitempty"`
 	At      time.Time `json:"at"`
 	NextTry time.Time `json:"nextTry,omitzero"`
-	Start   time.Time `json:"start,omitzero" doc:"of an invitation"`
+	Start   time.Time `json:"start,omitzero" doc:"for an invitation: its start"`
 	End     time.Time `json:"end,omitzero"`
 }
 

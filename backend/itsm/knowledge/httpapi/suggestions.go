@@ -25,7 +25,7 @@ type suggestionsInput struct {
 // SuggestedArticle is a published article that matches a text.
 type FittingArticle struct {
 	Article api.LinkedView `json:"article"`
-	Text    string         `json:"text" doc:"Markdown"`
+	Text    string         `json:"text" doc:"in Markdown"`
 	Helped  int            `json:"helped" doc:"the number of tickets resolved with it"`
 }
 

@@ -34,7 +34,7 @@ type IncidentAlerts struct {
 // AlertView is one alert of an incident.
 type AlertView struct {
 	Alert    api.LinkedView `json:"alert"`
-	Severity string         `json:"severity" doc:"in words"`
+	Severity string         `json:"severity" doc:"as display text"`
 	Count    int64          `json:"count" doc:"how often it was reported"`
 	Start    time.Time      `json:"start"`
 	End      time.Time      `json:"end,omitzero"`

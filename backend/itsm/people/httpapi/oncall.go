@@ -132,7 +132,7 @@ func spanViews(spans []sla.Span) []ShiftView {
 	return views
 }
 
-func onCallCalendar(_ context.Context, r *api.Reading, _ *api.Reader, reader api.Localizer) (*huma.StreamResponse, error) {
+func onCallCalendar(_ context.Context, r *api.Reading, _ *api.Reader, localizer api.Localizer) (*huma.StreamResponse, error) {
 	var events []icalendar.Event
 	for _, one := range onCallBetween(r, r.AsOf.AddDate(0, -1, 0), r.AsOf.AddDate(0, 6, 0)).Rotas {
 		for _, shift := range one.Shifts {
@@ -143,6 +143,6 @@ func onCallCalendar(_ context.Context, r *api.Reading, _ *api.Reader, reader api
 		}
 	}
 	return api.Download("text/calendar", "on-call.ics", func(_ context.Context, w io.Writer) error {
-		return icalendar.Write(w, reader.Translate("On call"), events)
+		return icalendar.Write(w, localizer.Translate("On call"), events)
 	}), nil
 }

@@ -80,7 +80,7 @@ type workaroundInput struct {
 
 type behindInput struct {
 	Body struct {
-		Incidents []string       `json:"incidents" minItems:"1" doc:"ids"`
+		Incidents []string       `json:"incidents" minItems:"1" doc:"the ids of the incidents"`
 		Fields    map[string]any `json:"fields,omitempty" doc:"the problem's fields; title and service default to those of the first incident"`
 	}
 }

@@ -33,7 +33,7 @@ func (k *reportBuilder) chargeFacts(q *metrics.Question, cached *metrics.Facts) 
 		e.Cost += bills[of].Cost
 		bills[of] = e
 	}
-	budgets, shares := financeapi.CostModels(k.Reading, k.reader.Location), k.newCostAllocator(cached)
+	budgets, shares := financeapi.CostModels(k.Reading, k.localizer.Location), k.newCostAllocator(cached)
 	for of, sum := range bills {
 		var customers []record.ID
 		var weights []int64
@@ -50,7 +50,7 @@ func (k *reportBuilder) chargeFacts(q *metrics.Question, cached *metrics.Facts) 
 		for i, cents := range parts {
 			fact := metrics.Fact{ID: cmp.Or(sum.Service, sum.Of.ID)}
 			fact.Keys[metrics.Service], fact.Keys[metrics.Caller] = of.service, api.IDOrEmpty(customers[i])
-			fact.Note(metrics.Charged, sum.Day.Midnight(k.reader.Location), cents)
+			fact.Note(metrics.Charged, sum.Day.Midnight(k.localizer.Location), cents)
 			facts = append(facts, fact)
 		}
 	}
@@ -102,7 +102,7 @@ func (s *costAllocator) forMonth(month sla.Date) *billingMonth {
 		return known
 	}
 	// People count as they were at the end of the month. A share that was backdated later counts those known when it was entered.
-	asOf := month.AddMonths(1).Midnight(s.reader.Location).Add(-time.Millisecond)
+	asOf := month.AddMonths(1).Midnight(s.localizer.Location).Add(-time.Millisecond)
 	var members []customer.Membership
 	for _, payer := range s.customers {
 		if v, applies := s.timelines[payer.ID].InMonth(month); applies {
@@ -169,7 +169,7 @@ func (s *costAllocator) countTickets(cached *metrics.Facts) map[billKey]map[stri
 	for i := range cached.Packed {
 		f := &cached.Packed[i]
 		for created := range cached.Points(f, metrics.Created) {
-			of := billKey{cached.Key(f, metrics.Service), finance.FirstOfMonth(sla.DateOf(time.UnixMilli(created.At).In(s.reader.Location)))}
+			of := billKey{cached.Key(f, metrics.Service), finance.FirstOfMonth(sla.DateOf(time.UnixMilli(created.At).In(s.localizer.Location)))}
 			customerOf, _ := s.forMonth(of.month).people()
 			if counts[of] == nil {
 				counts[of] = map[string]int64{}

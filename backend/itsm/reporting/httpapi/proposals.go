@@ -58,8 +58,8 @@ type Proposer struct {
 }
 
 // NewProposer starts an empty list of proposals. The same proposal is made once a year within a scope.
-func NewProposer(r *api.Reading, reader api.Localizer, scope string) *Proposer {
-	return &Proposer{Reading: r, Localizer: reader, scope: scope, All: Proposals{Proposals: []Proposal{}}}
+func NewProposer(r *api.Reading, localizer api.Localizer, scope string) *Proposer {
+	return &Proposer{Reading: r, Localizer: localizer, scope: scope, All: Proposals{Proposals: []Proposal{}}}
 }
 
 // Add adds a proposal, unless the one with this key was already accepted this year.
@@ -72,8 +72,8 @@ func (p *Proposer) Add(key, title, reason string, fields map[string]any) {
 	}
 }
 
-func improvementProposals(ctx context.Context, r *api.Reading, _ *api.Reader, reader api.Localizer) (Proposals, error) {
-	p := NewProposer(r, reader, r.Actor.Site)
+func improvementProposals(ctx context.Context, r *api.Reading, _ *api.Reader, localizer api.Localizer) (Proposals, error) {
+	p := NewProposer(r, localizer, r.Actor.Site)
 	p.addMissedTargets(ctx)
 	p.addCommonCauses()
 	err := cmp.Or(p.addMissedSLAs(ctx), p.addSlowCategories(ctx))

@@ -44,7 +44,7 @@ func (k *reportBuilder) availabilityFacts(q *metrics.Question) (facts []metrics.
 		}
 		fact, hours := metrics.FactOf(service), k.Config.Words().Calendar(service.Text(catalog.FieldHours))
 		fact.Keys[metrics.Service] = service.ID.String()
-		since = finance.FirstOfMonth(sla.DateOf(since.In(k.reader.Location))).Midnight(k.reader.Location)
+		since = finance.FirstOfMonth(sla.DateOf(since.In(k.localizer.Location))).Midnight(k.localizer.Location)
 		k.recordedSince[service.ID] = since
 		for _, part := range parts {
 			from, to := slices.MaxFunc([]time.Time{part.From, since}, time.Time.Compare), slices.MinFunc([]time.Time{part.To, k.AsOf}, time.Time.Compare)
@@ -59,8 +59,10 @@ func (k *reportBuilder) availabilityFacts(q *metrics.Question) (facts []metrics.
 
 // ledgerEntries returns the ledger entries whose day begins within the query's period and not in the future.
 func (k *reportBuilder) ledgerEntries(q *metrics.Question) []finance.Entry {
-	after := func(at time.Time) sla.Date { return sla.DateOf(at.Add(-time.Millisecond).In(k.reader.Location)).Add(1) }
-	entries, notes := financeapi.Ledger(k.Reading, after(q.From), after(slices.MinFunc([]time.Time{q.To, k.AsOf}, time.Time.Compare)), k.reader)
+	after := func(at time.Time) sla.Date {
+		return sla.DateOf(at.Add(-time.Millisecond).In(k.localizer.Location)).Add(1)
+	}
+	entries, notes := financeapi.Ledger(k.Reading, after(q.From), after(slices.MinFunc([]time.Time{q.To, k.AsOf}, time.Time.Compare)), k.localizer)
 	if q == &k.q {
 		k.report.Notes = notes
 	}
@@ -71,7 +73,7 @@ func (k *reportBuilder) costFacts(q *metrics.Question) (facts []metrics.Fact) {
 	for _, e := range k.ledgerEntries(q) {
 		fact := metrics.Fact{ID: e.Of.ID}
 		fact.Keys[metrics.Service], fact.Keys[metrics.Category], fact.Keys[metrics.Site] = api.IDOrEmpty(e.Service), e.Source, e.Of.Space.Site()
-		fact.Note(metrics.Spent, e.Day.Midnight(k.reader.Location), e.Cost)
+		fact.Note(metrics.Spent, e.Day.Midnight(k.localizer.Location), e.Cost)
 		facts = append(facts, fact)
 	}
 	return facts

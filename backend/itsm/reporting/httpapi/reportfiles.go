@@ -40,11 +40,11 @@ func (s routes) registerReportFiles(router huma.API) {
 	api.HandleDownload(router, "/reports/{name}/file", "report-file", "A figure, or the service report, as a file", api.MediaPDF, api.WithDocument(s.Server, downloadReport))
 }
 
-func downloadReport(ctx context.Context, r *api.Reading, in *reportFileInput, reader api.Localizer) (*huma.StreamResponse, error) {
+func downloadReport(ctx context.Context, r *api.Reading, in *reportFileInput, localizer api.Localizer) (*huma.StreamResponse, error) {
 	if err := checkReportOptions(knownMetrics(r), in.Name, in.Asking, Tracing{}); err != nil {
 		return nil, err
 	}
-	file, err := writeReport(ctx, r, in, reader)
+	file, err := writeReport(ctx, r, in, localizer)
 	return api.DownloadBytes(file.Media, file.Name, file.Content), err
 }
 
@@ -61,35 +61,35 @@ func Issue(ctx context.Context, v *api.Services, report *record.State) (mail.Fil
 	}, api.Localizer{German: report.Text(identity.FieldLanguage) == identity.German, Location: v.ZoneOfSite(report.Space.Site())})
 }
 
-func writeReport(ctx context.Context, r *api.Reading, in *reportFileInput, reader api.Localizer) (file mail.File, err error) {
-	reports, err := reportsFor(ctx, r, in, reader)
+func writeReport(ctx context.Context, r *api.Reading, in *reportFileInput, localizer api.Localizer) (file mail.File, err error) {
+	reports, err := reportsFor(ctx, r, in, localizer)
 	if err != nil {
 		return file, err
 	}
 	title := cmp.Or(in.Title, reports[0].Label)
 	if in.Name == serviceReport {
-		title = cmp.Or(in.Title, reader.Translate("Service report"))
+		title = cmp.Or(in.Title, localizer.Translate("Service report"))
 	}
 	file.Name = attachment.Name(strings.ReplaceAll(title, "/", "-") + " " + reports[0].To.Add(-time.Millisecond).Format(time.DateOnly) + "." + in.Format)
 	var out bytes.Buffer
 	if table := (api.TableFile{Format: in.Format}); in.Format != "pdf" {
-		headings := reader.NewTable("Figure", "Period", "Group", "Value", "Unit", "Count", "Filters", "Notes", "Time zone").Headings
-		rows := reportCells(r, reports, reader)
+		headings := localizer.NewTable("Figure", "Period", "Group", "Value", "Unit", "Count", "Filters", "Notes", "Time zone").Headings
+		rows := reportCells(r, reports, localizer)
 		if in.Name == serviceReport && in.Format == "xlsx" { // scripts read a CSV file as one table
-			for _, section := range serviceReportSections(ctx, r, &reports[0], reader) {
-				rows = append(rows, section.cells(reader)...)
+			for _, section := range serviceReportSections(ctx, r, &reports[0], localizer) {
+				rows = append(rows, section.cells(localizer)...)
 			}
 		}
 		file.Media, err = table.MediaType(), table.Write(&out, in.Name, headings, rows)
 	} else {
-		file.Media, err = api.MediaPDF, printReports(ctx, r, &out, title, reports, reader)
+		file.Media, err = api.MediaPDF, printReports(ctx, r, &out, title, reports, localizer)
 	}
 	file.Content = out.Bytes()
 	return file, err
 }
 
 // reportsFor returns the metrics of a file. The first one notes which parts of a service report its filters do not fit.
-func reportsFor(ctx context.Context, r *api.Reading, in *reportFileInput, reader api.Localizer) (reports []Report, err error) {
+func reportsFor(ctx context.Context, r *api.Reading, in *reportFileInput, localizer api.Localizer) (reports []Report, err error) {
 	tiles := []metrics.Tile{{Figure: in.Name, By: in.By}}
 	if in.Name == serviceReport {
 		tiles = []metrics.Tile{
@@ -104,13 +104,13 @@ func reportsFor(ctx context.Context, r *api.Reading, in *reportFileInput, reader
 	for _, tile := range tiles {
 		params := in.Asking
 		params.By = tile.By
-		if report, err := ComputeReport(ctx, r, tile.Figure, params, Tracing{}, reader); err == nil {
+		if report, err := ComputeReport(ctx, r, tile.Figure, params, Tracing{}, localizer); err == nil {
 			reports = append(reports, report)
 		} else if len(reports) == 0 || !fault.Is(err, fault.Invalid) {
 			return nil, err
 		} else if f, err := knownMetrics(r).Called(tile.Figure); err == nil {
 			reports[0].Notes = append(reports[0].Notes,
-				reader.Translatef("Left out: %s, to which these filters do not apply.", reader.Translate(f.Label)))
+				localizer.Translatef("Left out: %s, to which these filters do not apply.", localizer.Translate(f.Label)))
 		}
 	}
 	unapplied := func(f metrics.Filter) bool {
@@ -118,25 +118,25 @@ func reportsFor(ctx context.Context, r *api.Reading, in *reportFileInput, reader
 	}
 	if in.Name == serviceReport && in.Format != "csv" && slices.ContainsFunc(reports[0].query.Where, unapplied) {
 		reports[0].Notes = append(reports[0].Notes,
-			reader.Translate("Targets, outages, changes and improvements are filtered by service and customer only."))
+			localizer.Translate("Targets, outages, changes and improvements are filtered by service and customer only."))
 	}
 	return reports, nil
 }
 
 // selectionLabels describes the filters of a report, and its statistic if one was chosen.
-func (r *Report) selectionLabels(reader api.Localizer) []string {
+func (r *Report) selectionLabels(localizer api.Localizer) []string {
 	if !r.query.Timed() || r.query.Statistic == "" {
 		return r.Where
 	}
-	return append(slices.Clip(r.Where), reader.Labelled("Statistic", r.query.Statistic))
+	return append(slices.Clip(r.Where), localizer.Labelled("Statistic", r.query.Statistic))
 }
 
 // reportCells repeats filters, notes and time zone in each row, so that the file stays one table that scripts can read.
-func reportCells(r *api.Reading, reports []Report, reader api.Localizer) (rows [][]tabular.Cell) {
+func reportCells(r *api.Reading, reports []Report, localizer api.Localizer) (rows [][]tabular.Cell) {
 	for _, report := range reports {
-		filters := tabular.Cell{Text: strings.Join(report.selectionLabels(reader), "; ")}
+		filters := tabular.Cell{Text: strings.Join(report.selectionLabels(localizer), "; ")}
 		notes := tabular.Cell{Text: strings.Join(report.Notes, " ")}
-		for _, row := range append(report.Rows, ReportRow{Label: reader.Translate("Total"), Value: report.Total, Count: report.Count}) {
+		for _, row := range append(report.Rows, ReportRow{Label: localizer.Translate("Total"), Value: report.Total, Count: report.Count}) {
 			value, unit := tabular.Cell{}, report.Unit
 			if row.Value != nil {
 				value = tabular.Cell{Text: strconv.FormatFloat(*row.Value, 'f', -1, 64), Number: true}

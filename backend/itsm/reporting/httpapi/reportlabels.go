@@ -20,11 +20,11 @@ import (
 func (k *reportBuilder) formatValue(value *float64, unit string) string {
 	const hour, day = 60, 24 * 60
 	inOpenHours := k.q.Of == metrics.RespondedInHours || k.q.Of == metrics.SolvedInHours // a day would be mistaken for a working day
-	switch number := k.reader.Number; {
+	switch number := k.localizer.Number; {
 	case value == nil:
 		return "–"
 	case unit == metrics.Percent && k.q.Of == metrics.Up:
-		return k.reader.Percent(value)
+		return k.localizer.Percent(value)
 	case unit == metrics.Percent:
 		return number(*value, 1) + " %"
 	case unit == metrics.Money:
@@ -43,7 +43,7 @@ func (k *reportBuilder) formatValue(value *float64, unit string) string {
 
 // describeDetail returns the context of a percentage, time or survey result: its sample size and statistics.
 func (k *reportBuilder) describeDetail(total metrics.Result, facts *metrics.Facts) string {
-	translate, count := k.reader.Translate, k.reader.Number(float64(total.Count), 0)
+	translate, count := k.localizer.Translate, k.localizer.Number(float64(total.Count), 0)
 	statistic := func(label, key string) string {
 		return translate(label) + " " + k.formatValue(new(total.Statistics[key]), k.q.Unit)
 	}
@@ -53,10 +53,10 @@ func (k *reportBuilder) describeDetail(total metrics.Result, facts *metrics.Fact
 		asked.Figure, asked.By, asked.Parts = &metrics.Figure{Of: metrics.Solved, Unit: metrics.Count}, nil, nil
 		asked.Where = slices.DeleteFunc(slices.Clone(asked.Where), func(f metrics.Filter) bool { return f.Dimension == metrics.Mark })
 		resolved, _ := asked.Answer(facts)
-		parts := []string{k.reader.Translatef("Answers: %s, tickets resolved: %s", count, k.formatValue(resolved.Value, metrics.Count))}
+		parts := []string{k.localizer.Translatef("Answers: %s, tickets resolved: %s", count, k.formatValue(resolved.Value, metrics.Count))}
 		if total.Value != nil {
 			spread := strings.ReplaceAll(strings.Trim(fmt.Sprint(total.Spread), "[]"), " ", "/")
-			parts = append(parts, translate("mean")+" "+k.reader.Number(total.Statistics[metrics.Mean], 2), translate("worst to best")+" "+spread)
+			parts = append(parts, translate("mean")+" "+k.localizer.Number(total.Statistics[metrics.Mean], 2), translate("worst to best")+" "+spread)
 		}
 		return strings.Join(parts, " · ")
 	case total.Count == 0 || k.q.Of == metrics.Up:
@@ -83,30 +83,30 @@ func (k *reportBuilder) filterLabel(d metrics.Dimension, keys []string) string {
 			labels = append(labels, label)
 		}
 	}
-	return k.reader.Translate(d.Label()) + ": " + cmp.Or(strings.Join(labels, ", "), k.keyLabel(d, metrics.None))
+	return k.localizer.Translate(d.Label()) + ": " + cmp.Or(strings.Join(labels, ", "), k.keyLabel(d, metrics.None))
 }
 
 func (k *reportBuilder) keyLabel(d metrics.Dimension, key string) string {
 	id, _ := uuid.Parse(key) // only some dimensions have ids
 	switch kind, isKind := k.Kinds.Kind(key); {
 	case key == metrics.None && d == metrics.Customer && k.q.Of == metrics.Charged:
-		return k.reader.Translate("Not charged")
+		return k.localizer.Translate("Not charged")
 	case key == metrics.None:
-		return k.reader.Translate("None")
+		return k.localizer.Translate("None")
 	case kindByDimension[d] != "":
 		return k.Ref(id).TitleOrEmpty()
 	case d == metrics.Clock:
-		return k.reader.Translate(cmp.Or(ticketapi.ClockLabels[key], key))
+		return k.localizer.Translate(cmp.Or(ticketapi.ClockLabels[key], key))
 	case d == metrics.Kind && isKind:
-		return k.reader.Translate(kind.Label)
+		return k.localizer.Translate(kind.Label)
 	case d == metrics.Category && k.q.Of == metrics.Changed:
-		return k.reader.Translate(k.Label(change.Change, change.FieldType, key))
+		return k.localizer.Translate(k.Label(change.Change, change.FieldType, key))
 	}
 	label := k.Label(ticket.Incident, d.Name(), key)
 	if label == key {
 		label = k.Label(ticket.Request, d.Name(), key)
 	}
-	return k.reader.Translate(label)
+	return k.localizer.Translate(label)
 }
 
 // describeContribution describes what one record contributes to the metric.
@@ -119,10 +119,10 @@ func (k *reportBuilder) describeContribution(one metrics.Trace) string {
 	case k.q.Unit == metrics.Money:
 		return k.formatValue(new(value/100), k.q.Unit)
 	case k.q.Of == metrics.Up:
-		return k.reader.Labelled("Down", k.formatValue(new(float64(one.Weight-one.Value)/60_000), metrics.Minutes))
+		return k.localizer.Labelled("Down", k.formatValue(new(float64(one.Weight-one.Value)/60_000), metrics.Minutes))
 	case k.q.Unit != metrics.Percent || k.q.Of == metrics.Rated:
 		return k.formatValue(&value, metrics.Count)
 	default:
-		return api.JoinNonEmpty(": ", clock, k.reader.Translate([]string{"missed", "reached"}[one.Value]))
+		return api.JoinNonEmpty(": ", clock, k.localizer.Translate([]string{"missed", "reached"}[one.Value]))
 	}
 }

@@ -14,42 +14,42 @@ import (
 // maxBars limits a chart in a report with several charts. The largest or worst rows come first.
 const maxBars = 10
 
-func printReports(ctx context.Context, r *api.Reading, to io.Writer, title string, reports []Report, reader api.Localizer) error {
-	letter, err := r.Letterhead(title, "", reader)
+func printReports(ctx context.Context, r *api.Reading, to io.Writer, title string, reports []Report, localizer api.Localizer) error {
+	letter, err := r.Letterhead(title, "", localizer)
 	if err != nil {
 		return err
 	}
 	p := pdf.New(letter)
-	p.Title(api.JoinNonEmpty(" · ", append([]string{reports[0].Period}, reports[0].selectionLabels(reader)...)...), title)
+	p.Title(api.JoinNonEmpty(" · ", append([]string{reports[0].Period}, reports[0].selectionLabels(localizer)...)...), title)
 	var tiles []pdf.Tile
 	for _, report := range reports {
-		tiles = append(tiles, report.tile(reader))
+		tiles = append(tiles, report.tile(localizer))
 	}
 	p.Tiles(tiles)
 	if len(reports) > 1 {
-		for _, section := range serviceReportSections(ctx, r, &reports[0], reader) {
-			section.print(p, reader)
+		for _, section := range serviceReportSections(ctx, r, &reports[0], localizer) {
+			section.print(p, localizer)
 		}
 	}
 	for _, report := range reports {
-		report.print(p, reader, len(reports) == 1)
+		report.print(p, localizer, len(reports) == 1)
 	}
-	p.Note(reader.Translate(lateEditsNote))
+	p.Note(localizer.Translate(lateEditsNote))
 	return p.Write(to)
 }
 
-func (r *Report) tile(reader api.Localizer) pdf.Tile {
+func (r *Report) tile(localizer api.Localizer) pdf.Tile {
 	tile := pdf.Tile{Label: r.Label, Value: r.Text}
 	if r.Before != nil && r.Before.Value != nil {
-		tile.Below = reader.Labelled("Before", r.Before.Text)
+		tile.Below = localizer.Labelled("Before", r.Before.Text)
 	}
 	if r.query.Of == metrics.Rated || r.query.Of == metrics.Recommended {
-		tile.Below = api.JoinNonEmpty(" · ", reader.Labelled("Answers", strconv.Itoa(r.Count)), tile.Below)
+		tile.Below = api.JoinNonEmpty(" · ", localizer.Labelled("Answers", strconv.Itoa(r.Count)), tile.Below)
 	}
 	return tile
 }
 
-func (r *Report) print(p *pdf.Paper, reader api.Localizer, alone bool) {
+func (r *Report) print(p *pdf.Paper, localizer api.Localizer, alone bool) {
 	if r.Count+len(r.Notes) == 0 && !alone {
 		return
 	}
@@ -62,7 +62,7 @@ func (r *Report) print(p *pdf.Paper, reader api.Localizer, alone bool) {
 	}
 	p.Chart(bars, map[string]float64{metrics.Percent: 100}[r.RowUnit])
 	if more := len(r.Rows) - len(bars); more > 0 {
-		p.Note(reader.Labelled("Further rows", strconv.Itoa(more)))
+		p.Note(localizer.Labelled("Further rows", strconv.Itoa(more)))
 	}
-	p.Note(api.JoinNonEmpty(" ", append([]string{reader.Labelled("Total", api.JoinNonEmpty(" · ", r.Text, r.Detail)) + ".", reader.Translate(r.query.Definition)}, r.Notes...)...))
+	p.Note(api.JoinNonEmpty(" ", append([]string{localizer.Labelled("Total", api.JoinNonEmpty(" · ", r.Text, r.Detail)) + ".", localizer.Translate(r.query.Definition)}, r.Notes...)...))
 }

@@ -24,7 +24,7 @@ import (
 const opReport = "api.report"
 
 func (k *reportBuilder) applyPeriod(params Asking) (err error) {
-	zone := k.reader.Location
+	zone := k.localizer.Location
 	if k.q.Ahead() {
 		params = Asking{Period: "today"}
 	}
@@ -42,7 +42,7 @@ func (k *reportBuilder) applyPeriod(params Asking) (err error) {
 	if !k.q.From.Before(k.q.To) {
 		return fault.New(fault.Invalid, opReport, "The period ends before it begins. Its end is not included: for one day, name the next.")
 	}
-	k.report.From, k.report.To, k.report.Period = k.q.From, k.q.To, k.reader.Period(k.q.Period)
+	k.report.From, k.report.To, k.report.Period = k.q.From, k.q.To, k.localizer.Period(k.q.Period)
 	return nil
 }
 
@@ -53,7 +53,7 @@ func (k *reportBuilder) applyGrouping(cached *metrics.Facts, by string) (err err
 		if k.q.From.IsZero() {
 			k.q.From = metrics.Beginning(k.factsFor(&k.q, cached), k.q.Of, k.q.To)
 		}
-		k.report.By, k.report.Ordered = k.reader.Translate("Period"), true
+		k.report.By, k.report.Ordered = k.localizer.Translate("Period"), true
 		k.q.Parts, err = k.q.Period.Parts(by)
 	default:
 		d, err := k.q.Dimension(by)
@@ -63,7 +63,7 @@ func (k *reportBuilder) applyGrouping(cached *metrics.Facts, by string) (err err
 		if d == metrics.Customer && k.isPerService() {
 			return fault.New(fault.Invalid, opReport, "Customers share their services. Filter by one customer, and group by service.")
 		}
-		k.q.By, k.report.By, k.report.Ordered = &d, k.reader.Translate(d.Label()), d == metrics.Mark
+		k.q.By, k.report.By, k.report.Ordered = &d, k.localizer.Translate(d.Label()), d == metrics.Mark
 		if d == metrics.Customer {
 			k.q.Customers = k.customerKeys()
 		}

@@ -31,9 +31,9 @@ type Report struct {
 	From       time.Time          `json:"from,omitzero"`
 	To         time.Time          `json:"to"`
 	Zone       string             `json:"zone" doc:"the time zone in which the days of the period begin and end"`
-	Period     string             `json:"period" doc:"in words"`
-	By         string             `json:"by" doc:"in words"`
-	Where      []string           `json:"where" doc:"in words"`
+	Period     string             `json:"period" doc:"as display text"`
+	By         string             `json:"by" doc:"as display text"`
+	Where      []string           `json:"where" doc:"as display text"`
 	Ordered    bool               `json:"ordered" doc:"the rows are time intervals or ratings"`
 	RowUnit    string             `json:"rowUnit" doc:"the unit of the rows; rows by rating count the answers"`
 	Rows       []ReportRow        `json:"rows"`
@@ -63,11 +63,11 @@ type ReportRecord struct {
 // ReportParams selects the period, grouping and filters of a report.
 type Asking struct {
 	Period    string   `query:"period" doc:"such as 30d or last_month, see /reports; left out: all"`
-	From      string   `query:"from" doc:"included: 2026-03-01, today-7, or RFC 3339"`
-	To        string   `query:"to" doc:"not included"`
+	From      string   `query:"from" doc:"the start of the period, inclusive: 2026-03-01, today-7, or RFC 3339"`
+	To        string   `query:"to" doc:"the end of the period, exclusive"`
 	By        string   `query:"by" doc:"a field, or day, week, month, quarter, year, or time for whichever fits"`
 	Where     []string `query:"where,explode" doc:"FIELD=VALUE. Several of one field: any of them"`
-	Statistic string   `query:"statistic" enum:"median,mean,p90" doc:"of times; left out: median"`
+	Statistic string   `query:"statistic" enum:"median,mean,p90" doc:"for time metrics; defaults to median"`
 }
 
 // DrillDown selects the contributing records to return with a report.
@@ -97,9 +97,9 @@ type FigureView struct {
 	Label      string       `json:"label"`
 	Unit       string       `json:"unit"`
 	Definition string       `json:"definition"`
-	Fields     []api.Choice `json:"fields" doc:"to group and filter by"`
-	Timed      bool         `json:"timed" doc:"it takes a statistic"`
-	Periodic   bool         `json:"periodic" doc:"it takes a period"`
+	Fields     []api.Choice `json:"fields" doc:"the fields available for grouping and filtering"`
+	Timed      bool         `json:"timed" doc:"the metric accepts a statistic"`
+	Periodic   bool         `json:"periodic" doc:"the metric accepts a period"`
 }
 
 func (s routes) registerReports(router huma.API) {
@@ -107,49 +107,49 @@ func (s routes) registerReports(router huma.API) {
 	api.Handle(router, http.MethodGet, "/reports/{name}", "report", "A figure. Days are those of the site unless zone says otherwise", api.WithReading(s.Server, api.Localized(getReport)))
 }
 
-func listMetrics(_ context.Context, r *api.Reading, _ *api.Reader, reader api.Localizer) (list FigureList, err error) {
+func listMetrics(_ context.Context, r *api.Reading, _ *api.Reader, localizer api.Localizer) (list FigureList, err error) {
 	for _, f := range knownMetrics(r) {
-		view := FigureView{Name: f.Name, Label: reader.Translate(f.Label), Unit: f.Unit, Definition: reader.Translate(f.Definition)}
+		view := FigureView{Name: f.Name, Label: localizer.Translate(f.Label), Unit: f.Unit, Definition: localizer.Translate(f.Definition)}
 		view.Timed, view.Periodic = f.Timed(), !f.Ahead()
 		for _, d := range f.Dimensions {
-			view.Fields = append(view.Fields, api.Choice{Key: d.Name(), Label: reader.Translate(d.Label())})
+			view.Fields = append(view.Fields, api.Choice{Key: d.Name(), Label: localizer.Translate(d.Label())})
 		}
 		list.Figures = append(list.Figures, view)
 	}
 	for _, period := range metrics.Periods() {
-		list.Periods = append(list.Periods, api.Choice{Key: period.Key, Label: reader.Translate(period.Label)})
+		list.Periods = append(list.Periods, api.Choice{Key: period.Key, Label: localizer.Translate(period.Label)})
 	}
 	return list, nil
 }
 
-func getReport(ctx context.Context, r *api.Reading, in *reportInput, reader api.Localizer) (Report, error) {
+func getReport(ctx context.Context, r *api.Reading, in *reportInput, localizer api.Localizer) (Report, error) {
 	if err := checkReportOptions(knownMetrics(r), in.Name, in.Asking, in.Tracing); err != nil {
 		return Report{}, err
 	}
-	return ComputeReport(ctx, r, in.Name, in.Asking, in.Tracing, reader)
+	return ComputeReport(ctx, r, in.Name, in.Asking, in.Tracing, localizer)
 }
 
 // reportBuilder holds the state of computing one report.
 type reportBuilder struct {
 	*api.Reading
-	q      metrics.Question
-	reader api.Localizer
-	report Report
+	q         metrics.Question
+	localizer api.Localizer
+	report    Report
 	// recordedSince is the instant from which each service has availability data.
 	recordedSince map[record.ID]time.Time
 	historyErr    error // the first error from reading a history
 }
 
 // ComputeReport computes a metric. Screens, scripts, PDFs and targets all use it, so their results agree.
-func ComputeReport(ctx context.Context, r *api.Reading, name string, params Asking, drillDown Tracing, reader api.Localizer) (Report, error) {
+func ComputeReport(ctx context.Context, r *api.Reading, name string, params Asking, drillDown Tracing, localizer api.Localizer) (Report, error) {
 	f, err := knownMetrics(r).Called(name)
 	if err != nil {
 		return Report{}, err
 	}
-	k := &reportBuilder{Reading: r, reader: reader, q: metrics.Question{Figure: f, Now: r.AsOf, Statistic: params.Statistic}}
+	k := &reportBuilder{Reading: r, localizer: localizer, q: metrics.Question{Figure: f, Now: r.AsOf, Statistic: params.Statistic}}
 	k.recordedSince = map[record.ID]time.Time{}
-	k.report = Report{Name: f.Name, Label: reader.Translate(f.Label), Unit: f.Unit, Better: f.Better, Where: []string{}, Rows: []ReportRow{}, query: &k.q}
-	k.report.Zone = reader.Location.String()
+	k.report = Report{Name: f.Name, Label: localizer.Translate(f.Label), Unit: f.Unit, Better: f.Better, Where: []string{}, Rows: []ReportRow{}, query: &k.q}
+	k.report.Zone = localizer.Location.String()
 	if err := k.applyPeriod(params); err != nil {
 		return Report{}, err
 	}
@@ -187,10 +187,10 @@ func (k *reportBuilder) compute(cached *metrics.Facts, params Asking, drillDown 
 		earlier := k.q
 		earlier.Period, earlier.By, earlier.Parts = k.q.Before(), nil, nil
 		before, _ := earlier.Answer(k.factsFor(&earlier, cached))
-		r.Before = &ReportRow{"before", k.reader.Period(earlier.Period), before.Value, k.formatValue(before.Value, k.q.Unit), before.Count}
+		r.Before = &ReportRow{"before", k.localizer.Period(earlier.Period), before.Value, k.formatValue(before.Value, k.q.Unit), before.Count}
 	}
 	if drillDown.Explain {
-		r.Definition = k.reader.Translate(k.q.Definition) + " " + k.reader.Translate(lateEditsNote)
+		r.Definition = k.localizer.Translate(k.q.Definition) + " " + k.localizer.Translate(lateEditsNote)
 		traces := k.q.Traces(facts, drillDown.Row)
 		traces = traces[min(drillDown.Offset, len(traces)):]
 		for _, one := range traces[:min(cmp.Or(drillDown.Limit, len(traces)), len(traces))] {

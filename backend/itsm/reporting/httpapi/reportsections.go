@@ -26,20 +26,20 @@ type reportSection struct {
 	table   pdf.Table
 }
 
-func (s reportSection) print(p *pdf.Paper, reader api.Localizer) {
-	p.Heading(reader.Translate(s.heading))
+func (s reportSection) print(p *pdf.Paper, localizer api.Localizer) {
+	p.Heading(localizer.Translate(s.heading))
 	if len(s.table.Rows) == 0 {
-		p.Text(reader.Translate("None in this period."))
+		p.Text(localizer.Translate("None in this period."))
 		return
 	}
 	p.Table(s.table)
 }
 
 // cells returns the section as rows to append to another table on a sheet.
-func (s reportSection) cells(reader api.Localizer) [][]tabular.Cell {
-	rows := [][]tabular.Cell{nil, {{Text: reader.Translate(s.heading)}}}
+func (s reportSection) cells(localizer api.Localizer) [][]tabular.Cell {
+	rows := [][]tabular.Cell{nil, {{Text: localizer.Translate(s.heading)}}}
 	if len(s.table.Rows) == 0 {
-		return append(rows, []tabular.Cell{{Text: reader.Translate("None in this period.")}})
+		return append(rows, []tabular.Cell{{Text: localizer.Translate("None in this period.")}})
 	}
 	for _, texts := range append([][]string{s.table.Headings}, s.table.Rows...) {
 		row := make([]tabular.Cell, len(texts))
@@ -70,30 +70,30 @@ func relevanceFilter(r *api.Reading, q *metrics.Question) func(customer record.I
 }
 
 // serviceReportSections returns the targets, outages, changes and improvements of a report's period.
-func serviceReportSections(ctx context.Context, r *api.Reading, of *Report, reader api.Localizer) []reportSection {
+func serviceReportSections(ctx context.Context, r *api.Reading, of *Report, localizer api.Localizer) []reportSection {
 	isRelevant, period := relevanceFilter(r, of.query), of.query.Period
-	targets := reader.NewTable("Agreed", "Target", "Value", "Result")
+	targets := localizer.NewTable("Agreed", "Target", "Value", "Result")
 	for _, state := range r.Shelf.All(reporting.KindTarget, nil) {
 		if isRelevant(state.Ref(customer.FieldCustomer), state.Ref(trait.FieldService)) {
-			targets.Rows = append(targets.Rows, targetLine(ctx, r, state, period, reader))
+			targets.Rows = append(targets.Rows, targetLine(ctx, r, state, period, localizer))
 		}
 	}
-	outages, board := reader.NewTable("Outage", "Services", "Start", "End"), &continuityapi.StatusBoard{At: r.AsOf}
+	outages, board := localizer.NewTable("Outage", "Services", "Start", "End"), &continuityapi.StatusBoard{At: r.AsOf}
 	continuityapi.FillOutages(r, board, period.From)
 	for _, one := range slices.Concat(board.Current, board.Past) {
 		hit := slices.DeleteFunc(one.Services, func(service api.Ref) bool { return !isRelevant(record.ID{}, uuid.MustParse(service.ID)) })
 		if len(hit) > 0 && one.Start.Before(period.To) && r.InSites(r.Shelf.One(uuid.MustParse(one.Outage.ID))) {
-			outages.Rows = append(outages.Rows, []string{one.Outage.Title, api.JoinTitles(hit), reader.DateTime(one.Start), reader.TimeOfDay(&one.End, one.Start)})
+			outages.Rows = append(outages.Rows, []string{one.Outage.Title, api.JoinTitles(hit), localizer.DateTime(one.Start), localizer.TimeOfDay(&one.End, one.Start)})
 		}
 	}
-	changes := reader.NewTable("Number", "Title", "Result")
+	changes := localizer.NewTable("Number", "Title", "Result")
 	for _, state := range r.DatedWithin(change.Change, trait.FieldClosedAt, period) {
 		if code := state.Text(change.FieldCloseCode); code != "" && isRelevant(record.ID{}, state.Refs(change.FieldServices)...) {
-			result := reader.Translate(r.Label(state.Kind, change.FieldCloseCode, code))
+			result := localizer.Translate(r.Label(state.Kind, change.FieldCloseCode, code))
 			changes.Rows = append(changes.Rows, []string{state.Text(trait.FieldNumber), state.Text(trait.FieldTitle), result})
 		}
 	}
-	improved := reader.NewTable("Title", "Before", "Target", "Result")
+	improved := localizer.NewTable("Title", "Before", "Target", "Result")
 	for _, state := range r.DatedWithin(reporting.KindImprovement, trait.FieldClosedAt, period) {
 		if state.Text(trait.FieldStatus) == reporting.Done && isRelevant(state.Ref(customer.FieldCustomer), state.Ref(trait.FieldService)) {
 			improved.Rows = append(improved.Rows, []string{
@@ -104,14 +104,14 @@ func serviceReportSections(ctx context.Context, r *api.Reading, of *Report, read
 	return []reportSection{{"Targets", targets}, {"Outages", outages}, {"Changes", changes}, {"Improvements", improved}}
 }
 
-func targetLine(ctx context.Context, r *api.Reading, target *record.State, period metrics.Period, reader api.Localizer) []string {
+func targetLine(ctx context.Context, r *api.Reading, target *record.State, period metrics.Period, localizer api.Localizer) []string {
 	params := QuestionOf(target)
 	params.From, params.To = period.From.Format(time.RFC3339), period.To.Format(time.RFC3339)
-	g, verdict := ComputeGauge(ctx, r, target, params, reader), "–"
+	g, verdict := ComputeGauge(ctx, r, target, params, localizer), "–"
 	if g.Missed() {
-		verdict = "✗ " + reader.Translate("missed")
+		verdict = "✗ " + localizer.Translate("missed")
 	} else if g.Reached != nil {
-		verdict = "✓ " + reader.Translate("reached")
+		verdict = "✓ " + localizer.Translate("reached")
 	}
 	report := cmp.Or(g.Report, &Report{})
 	return []string{api.JoinNonEmpty(" · ", append([]string{g.Record.Title, report.Label}, report.Where...)...), g.Target, report.Text, verdict}

@@ -51,7 +51,7 @@ func (s routes) registerTargets(router huma.API) {
 
 // ComputeGauge evaluates a record's metric against its target. It reports invalid settings in the gauge instead of failing, so that one
 // target does not hide the others.
-func ComputeGauge(ctx context.Context, r *api.Reading, state *record.State, params Asking, reader api.Localizer) Gauge {
+func ComputeGauge(ctx context.Context, r *api.Reading, state *record.State, params Asking, localizer api.Localizer) Gauge {
 	g := Gauge{
 		Record: r.LinkedView(state.ID), Figure: state.Text(reporting.FieldFigure), Target: state.Text(reporting.FieldTarget),
 		Period: params.Period, By: params.By, Where: append([]string{}, params.Where...), Statistic: params.Statistic,
@@ -59,56 +59,56 @@ func ComputeGauge(ctx context.Context, r *api.Reading, state *record.State, para
 	if g.Figure == "" {
 		return g
 	}
-	report, err := ComputeReport(ctx, r, g.Figure, params, Tracing{}, reader)
+	report, err := ComputeReport(ctx, r, g.Figure, params, Tracing{}, localizer)
 	if err != nil {
 		g.Mistake = fault.SentenceOf(err)
 		return g
 	}
 	g.Report = &report
 	target, readable := report.query.Read(g.Target)
-	if readable && report.Total != nil && !isZeroWithoutData(ctx, r, &report, params, reader) {
+	if readable && report.Total != nil && !isZeroWithoutData(ctx, r, &report, params, localizer) {
 		g.Reached = new(report.query.Reaches(*report.Total, target))
 	} else if !readable && g.Target != "" {
-		g.Mistake = reader.Translate("Write the target in the unit of its figure, such as 95 %, 4 h or 20.")
+		g.Mistake = localizer.Translate("Write the target in the unit of its figure, such as 95 %, 4 h or 20.")
 	}
 	return g
 }
 
 // isZeroWithoutData reports whether a count of tickets is zero only because no ticket was created in the period. That is no data, not a
 // reached target.
-func isZeroWithoutData(ctx context.Context, r *api.Reading, report *Report, params Asking, reader api.Localizer) bool {
+func isZeroWithoutData(ctx context.Context, r *api.Reading, report *Report, params Asking, localizer api.Localizer) bool {
 	if report.Unit != metrics.Count || *report.Total != 0 || report.Better != metrics.Less {
 		return false
 	}
-	created, err := ComputeReport(ctx, r, "created", Asking{Period: params.Period, From: params.From, To: params.To}, Tracing{}, reader)
+	created, err := ComputeReport(ctx, r, "created", Asking{Period: params.Period, From: params.From, To: params.To}, Tracing{}, localizer)
 	return err == nil && (created.Total == nil || *created.Total == 0)
 }
 
 func (g *Gauge) Missed() bool { return g.Reached != nil && !*g.Reached }
 
-func listTargets(ctx context.Context, r *api.Reading, _ *api.Reader, reader api.Localizer) (GaugeList, error) {
+func listTargets(ctx context.Context, r *api.Reading, _ *api.Reader, localizer api.Localizer) (GaugeList, error) {
 	list := GaugeList{Targets: []Gauge{}}
 	for _, state := range r.Shelf.All(reporting.KindTarget, nil) {
-		list.Targets = append(list.Targets, ComputeGauge(ctx, r, state, QuestionOf(state), reader))
+		list.Targets = append(list.Targets, ComputeGauge(ctx, r, state, QuestionOf(state), localizer))
 	}
 	slices.SortStableFunc(list.Targets, func(a, b Gauge) int { return int(metrics.Whether(b.Missed()) - metrics.Whether(a.Missed())) })
 	return list, nil
 }
 
-func getGauge(ctx context.Context, r *api.Reading, in *api.LocalizedByID, reader api.Localizer) (Gauge, error) {
+func getGauge(ctx context.Context, r *api.Reading, in *api.LocalizedByID, localizer api.Localizer) (Gauge, error) {
 	state, err := r.FindAny(ctx, in.ID)
 	if err != nil {
 		return Gauge{}, err
 	}
-	return ComputeGauge(ctx, r, state, QuestionOf(state), reader), nil
+	return ComputeGauge(ctx, r, state, QuestionOf(state), localizer), nil
 }
 
-func measureImprovement(ctx context.Context, r *api.Reading, in *measureInput, reader api.Localizer) (api.RecordView, error) {
+func measureImprovement(ctx context.Context, r *api.Reading, in *measureInput, localizer api.Localizer) (api.RecordView, error) {
 	state, err := r.Find(ctx, reporting.KindImprovement, in.ID)
 	if err != nil {
 		return api.RecordView{}, err
 	}
-	report, err := ComputeReport(ctx, r, state.Text(reporting.FieldFigure), QuestionOf(state), Tracing{}, reader)
+	report, err := ComputeReport(ctx, r, state.Text(reporting.FieldFigure), QuestionOf(state), Tracing{}, localizer)
 	if err != nil || report.Total == nil {
 		return api.RecordView{}, cmp.Or[error](err, fault.New(fault.Invalid, "api.measure", "There is nothing to measure in this period. Choose a longer one."))
 	}

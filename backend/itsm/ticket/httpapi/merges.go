@@ -13,7 +13,7 @@ import (
 type MergedTicket struct {
 	api.LinkedView
 	Caller   string   `json:"caller,omitempty"`
-	Watchers []string `json:"watchers,omitempty" doc:"by their names"`
+	Watchers []string `json:"watchers,omitempty" doc:"the watchers' names"`
 }
 
 // addMergeInfo adds to view the ticket into which this one was merged, or the tickets merged into it and their conversations.

@@ -82,7 +82,7 @@ func moveTargets(v *api.Services) ([]Place, error) {
 	return places, nil
 }
 
-// siteNames gives the names of the organisation's sites by their codes.
+// siteNames returns the names of the organisation's sites by their codes.
 func siteNames(v *api.Services) (map[string]string, error) {
 	page, err := v.Tables.For(identity.Site).List(query.Request{Order: query.OrderTitle, Limit: 200})
 	if err != nil {

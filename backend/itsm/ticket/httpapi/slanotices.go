@@ -25,7 +25,7 @@ type ClockNotice struct {
 	Record api.Ref    `json:"record"`
 	Clock  string     `json:"clock" enum:"first_response,next_update,resolution,approval,agreement"`
 	Label  string     `json:"label" doc:"the label of the SLA clock"`
-	Party  string     `json:"party,omitempty" doc:"of an agreement: the team or supplier"`
+	Party  string     `json:"party,omitempty" doc:"for an agreement: the team or supplier"`
 	Step   string     `json:"step,omitempty" doc:"the threshold, such as 75% or 30 minutes before; absent for a breach"`
 	At     time.Time  `json:"at" doc:"when the threshold was reached"`
 	Due    *time.Time `json:"due,omitempty"`

@@ -22,18 +22,18 @@ import (
 	"holdfast/backend/service/metrics"
 )
 
-// LevelEffects say what a change of calendars and service levels would do to open tickets.
+// SLAImpact previews how edits to calendars and SLAs would affect open tickets.
 type LevelEffects struct {
-	Tickets  int           `json:"tickets" doc:"open tickets that were looked at"`
-	Left     int           `json:"left" doc:"open tickets that were not looked at; see all"`
-	Earlier  int           `json:"earlier" doc:"due earlier, or due where nothing was promised"`
-	Later    int           `json:"later" doc:"due later, or no longer"`
-	Overdue  int           `json:"overdue" doc:"of the earlier ones, those that would be overdue at once"`
+	Tickets  int           `json:"tickets" doc:"the number of open tickets examined"`
+	Left     int           `json:"left" doc:"the number of open tickets not examined; see the parameter all"`
+	Earlier  int           `json:"earlier" doc:"tickets that would be due earlier, or would get a due date"`
+	Later    int           `json:"later" doc:"tickets that would be due later, or would lose their due date"`
+	Overdue  int           `json:"overdue" doc:"tickets among the earlier ones that would be overdue at once"`
 	Past     PastLevels    `json:"past"`
-	Examples []LevelEffect `json:"examples" doc:"the first of them, by when they would be due"`
+	Examples []LevelEffect `json:"examples" doc:"the first affected tickets, by new due date"`
 }
 
-// LevelEffect is a ticket that would be due at another time.
+// DueDateShift is a ticket whose due date would change.
 type LevelEffect struct {
 	ID     string     `json:"id"`
 	Number string     `json:"number"`
@@ -42,9 +42,9 @@ type LevelEffect struct {
 	After  *time.Time `json:"after"`
 }
 
-// PastLevels says which percentage of the clocks of finished tickets was kept, and would have been.
+// PastSLACompliance compares the actual SLA compliance of finished tickets, in percent, with the compliance under the draft.
 type PastLevels struct {
-	Tickets int      `json:"tickets" doc:"the newest that were looked at"`
+	Tickets int      `json:"tickets" doc:"the number of recent tickets examined"`
 	Left    int      `json:"left"`
 	Kept    *float64 `json:"kept,omitempty"`
 	Would   *float64 `json:"would,omitempty"`
@@ -58,10 +58,10 @@ const (
 
 func (s routes) registerSLAPreview(router huma.API) {
 	api.Handle(router, http.MethodPost, "/config/effects", "config-effects",
-		"What the draft would change for open tickets, with one file as it is typed", s.configEffects)
+		"What the draft would change for open tickets, with one file as it is typed", s.previewSLAImpact)
 }
 
-func (s routes) configEffects(ctx context.Context, in *api.ConfigEffectsInput) (*api.Body[LevelEffects], error) {
+func (s routes) previewSLAImpact(ctx context.Context, in *api.ConfigEffectsInput) (*api.Body[LevelEffects], error) {
 	v, err := s.Services("api.configEffects")
 	if err != nil {
 		return nil, err
@@ -157,8 +157,8 @@ func compareCompliance(ctx context.Context, v *api.Services, draft *desk.Desk, a
 		past.Left = page.Total - past.Tickets
 		more = past.Left > 0 && len(page.Rows) > 0 && (all || past.Tickets < maxPastTickets)
 	}
-	kept, err := metrics.Standard().Called("sla")
-	q := metrics.Question{Figure: kept, Period: metrics.Period{To: now.Add(time.Second)}, Now: now}
+	compliance, err := metrics.Standard().Called("sla")
+	q := metrics.Question{Figure: compliance, Period: metrics.Period{To: now.Add(time.Second)}, Now: now}
 	before, _ := q.Answer(metrics.FactsOf(facts[v.Desk]...))
 	after, _ := q.Answer(metrics.FactsOf(facts[draft]...))
 	past.Kept, past.Would = before.Value, after.Value

@@ -25,7 +25,7 @@ func (s routes) registerVisitReport(router huma.API) {
 }
 
 func (s routes) visitReport(ctx context.Context, in *api.PDFInput) (*huma.StreamResponse, error) {
-	v, state, reader, p, err := s.BeginPDF(ctx, "api.visitReport", in)
+	v, state, localizer, p, err := s.BeginPDF(ctx, "api.visitReport", in)
 	if err != nil {
 		return nil, api.ProblemFrom(err)
 	}
@@ -39,29 +39,29 @@ func (s routes) visitReport(ctx context.Context, in *api.PDFInput) (*huma.Stream
 			day = *visitStart(&first)
 		}
 	}
-	p.Title(strings.TrimSpace(reader.Translate("Visit report")+" "+v.NumberOf(state)), visits.Job.Title)
-	p.Fields(jobFacts(&visits, reader, day))
+	p.Title(strings.TrimSpace(localizer.Translate("Visit report")+" "+v.NumberOf(state)), visits.Job.Title)
+	p.Fields(jobFacts(&visits, localizer, day))
 	if text := state.Shown(trait.FieldDescription).AsText(); text != "" {
-		p.Heading(reader.Translate("What was reported"))
+		p.Heading(localizer.Translate("What was reported"))
 		p.Markdown(text, true)
 	}
-	printTimes(p, &visits, reader, day)
-	printWork(v, p, state, &visits, reader)
+	printTimes(p, &visits, localizer, day)
+	printWork(v, p, state, &visits, localizer)
 	if len(visits.Parts) > 0 {
-		p.Heading(reader.Translate("Parts used"))
-		table := pdf.Table{Headings: []string{reader.Translate("Amount"), reader.Translate("Part")}}
+		p.Heading(localizer.Translate("Parts used"))
+		table := pdf.Table{Headings: []string{localizer.Translate("Amount"), localizer.Translate("Part")}}
 		for _, text := range visits.Parts {
 			amount, name, _ := strings.Cut(text, " × ")
-			if reader.German {
+			if localizer.German {
 				amount = strings.Replace(amount, ".", ",", 1)
 			}
 			table.Rows = append(table.Rows, []string{amount, name})
 		}
 		p.Table(table)
 	}
-	printPhotos(v, p, state, &visits, reader)
-	printSignatures(v, p, state, &visits, reader)
-	return api.DownloadPDF(v.NumberOf(state)+" "+visits.Job.Title+" "+day.In(reader.Location).Format(time.DateOnly), p)
+	printPhotos(v, p, state, &visits, localizer)
+	printSignatures(v, p, state, &visits, localizer)
+	return api.DownloadPDF(v.NumberOf(state)+" "+visits.Job.Title+" "+day.In(localizer.Location).Format(time.DateOnly), p)
 }
 
 // visitStart returns the first recorded time of a visit, or nil.
@@ -74,11 +74,11 @@ func visitStart(one *VisitView) *time.Time {
 	return nil
 }
 
-func jobFacts(visits *JobVisits, reader api.Localizer, day time.Time) []pdf.Field {
+func jobFacts(visits *JobVisits, localizer api.Localizer, day time.Time) []pdf.Field {
 	var facts []pdf.Field
 	add := func(name, value string) {
 		if value != "" {
-			facts = append(facts, pdf.Field{Name: reader.Translate(name), Value: value})
+			facts = append(facts, pdf.Field{Name: localizer.Translate(name), Value: value})
 		}
 	}
 	job := &visits.Job
@@ -98,40 +98,40 @@ func jobFacts(visits *JobVisits, reader api.Localizer, day time.Time) []pdf.Fiel
 		}
 	}
 	add("Device", strings.Join(devices, ", "))
-	add("Date", reader.Date(day))
+	add("Date", localizer.Date(day))
 	return facts
 }
 
-func printTimes(p *pdf.Paper, visits *JobVisits, reader api.Localizer, day time.Time) {
-	p.Heading(reader.Translate("Time on site"))
+func printTimes(p *pdf.Paper, visits *JobVisits, localizer api.Localizer, day time.Time) {
+	p.Heading(localizer.Translate("Time on site"))
 	if len(visits.Visits) == 0 {
-		p.Note(reader.Translate("Nobody was there yet."))
+		p.Note(localizer.Translate("Nobody was there yet."))
 		return
 	}
 	table := pdf.Table{}
 	for _, heading := range []string{"Technician", "Set off", "Arrived", "Left", "Travel", "Work"} {
-		table.Headings = append(table.Headings, reader.Translate(heading))
+		table.Headings = append(table.Headings, localizer.Translate(heading))
 	}
 	for i := range visits.Visits {
 		one := &visits.Visits[i]
 		table.Rows = append(table.Rows, []string{
-			one.Technician.TitleOrEmpty(), reader.TimeOfDay(one.SetOff, day), reader.TimeOfDay(one.Arrived, day), reader.TimeOfDay(one.Left, day), reader.Duration(one.Travel), reader.Duration(one.Work),
+			one.Technician.TitleOrEmpty(), localizer.TimeOfDay(one.SetOff, day), localizer.TimeOfDay(one.Arrived, day), localizer.TimeOfDay(one.Left, day), localizer.Duration(one.Travel), localizer.Duration(one.Work),
 		})
 	}
 	if len(visits.Visits) > 1 {
-		table.Rows = append(table.Rows, []string{reader.Translate("Together"), "", "", "", reader.Duration(visits.Travel), reader.Duration(visits.Work)})
+		table.Rows = append(table.Rows, []string{localizer.Translate("Together"), "", "", "", localizer.Duration(visits.Travel), localizer.Duration(visits.Work)})
 	}
 	p.Table(table)
 }
 
 // printWork prints each technician's description of the work, or else the ticket's resolution.
-func printWork(v *api.Services, p *pdf.Paper, state *record.State, visits *JobVisits, reader api.Localizer) {
+func printWork(v *api.Services, p *pdf.Paper, state *record.State, visits *JobVisits, localizer api.Localizer) {
 	described := slices.DeleteFunc(slices.Clone(visits.Visits), func(one VisitView) bool { return strings.TrimSpace(one.Done) == "" })
 	resolution := state.Shown(trait.FieldResolutionText).AsText()
 	if len(described) == 0 && resolution == "" {
 		return
 	}
-	p.Heading(reader.Translate("What was done"))
+	p.Heading(localizer.Translate("What was done"))
 	if len(described) == 0 {
 		p.Markdown(resolution, true)
 	}
@@ -144,7 +144,7 @@ func printWork(v *api.Services, p *pdf.Paper, state *record.State, visits *JobVi
 }
 
 // printPhotos prints the images that technicians attached after setting off. It omits those from requesters and internal notes.
-func printPhotos(v *api.Services, p *pdf.Paper, state *record.State, visits *JobVisits, reader api.Localizer) {
+func printPhotos(v *api.Services, p *pdf.Paper, state *record.State, visits *JobVisits, localizer api.Localizer) {
 	taken := func(f attachment.File) bool {
 		return f.Signer == "" && attachment.Picture(f.Media) && slices.ContainsFunc(visits.Visits, func(one VisitView) bool {
 			at := visitStart(&one)
@@ -155,48 +155,48 @@ func printPhotos(v *api.Services, p *pdf.Paper, state *record.State, visits *Job
 	entries := entryfile.Of(state)
 	for _, file := range attachment.Of(state) {
 		if !entries.Internal(file.ID) && taken(file) && len(photos) < maxPhotos {
-			photos = append(photos, v.Picture(&file, file.Name, reader))
+			photos = append(photos, v.Picture(&file, file.Name, localizer))
 		}
 	}
 	if len(photos) > 0 {
-		p.Heading(reader.Translate("Photos"))
+		p.Heading(localizer.Translate("Photos"))
 		p.Pictures(photos)
 	}
 }
 
-func printSignatures(v *api.Services, p *pdf.Paper, state *record.State, visits *JobVisits, reader api.Localizer) {
+func printSignatures(v *api.Services, p *pdf.Paper, state *record.State, visits *JobVisits, localizer api.Localizer) {
 	for i, signature := range visits.Signatures {
 		if i == 0 {
-			p.Heading(reader.Translate("Signature"))
+			p.Heading(localizer.Translate("Signature"))
 		}
 		id, err := api.ParseID(signature.Item)
 		file, there := attachment.Find(state, id)
 		if err != nil || !there {
 			continue
 		}
-		p.Signature(v.Picture(&file, signature.Signer+", "+reader.DateTime(signature.At), reader))
+		p.Signature(v.Picture(&file, signature.Signer+", "+localizer.DateTime(signature.At), localizer))
 		if signature.Holds {
 			continue
 		}
-		p.Note(reader.Translate("Times or parts were changed after this signature. Signed were:"))
+		p.Note(localizer.Translate("Times or parts were changed after this signature. Signed were:"))
 		for _, line := range visit.Signed(file.Signed) {
-			p.Note(signedLine(line, reader))
+			p.Note(signedLine(line, localizer))
 		}
 	}
 }
 
-func signedLine(line visit.Line, reader api.Localizer) string {
+func signedLine(line visit.Line, localizer api.Localizer) string {
 	day := line.SetOff
 	if day.IsZero() {
 		day = line.Arrived
 	}
-	parts := []string{line.Technician, reader.Date(day)}
+	parts := []string{line.Technician, localizer.Date(day)}
 	for _, one := range []struct {
 		word string
 		at   time.Time
 	}{{"Set off", line.SetOff}, {"Arrived", line.Arrived}, {"Left", line.Left}} {
 		if !one.at.IsZero() {
-			parts = append(parts, reader.Translate(one.word)+" "+reader.TimeOfDay(&one.at, day))
+			parts = append(parts, localizer.Translate(one.word)+" "+localizer.TimeOfDay(&one.at, day))
 		}
 	}
 	return strings.Join(append(parts, line.Parts...), " · ")

@@ -85,7 +85,7 @@ type JobVisits struct {
 	Visits     []VisitView   `json:"visits" doc:"in the order in which they began, those for the record's tasks among them"`
 	Travel     int64         `json:"travel" doc:"minutes of all visits"`
 	Work       int64         `json:"work" doc:"minutes of all visits"`
-	Parts      []string      `json:"parts" doc:"of all visits, added up"`
+	Parts      []string      `json:"parts" doc:"the parts of all visits, added up"`
 	Statement  string        `json:"statement" doc:"the statement to sign; send it back with the signature"`
 	Signatures []Signature   `json:"signatures"`
 }
@@ -97,7 +97,7 @@ type DayOfJobs struct {
 }
 
 type dayInput struct {
-	Zone string `query:"zone" doc:"where the day ends, such as Europe/Berlin; the site's zone when it is left out"`
+	Zone string `query:"zone" doc:"the time zone of the day, such as Europe/Berlin; defaults to the site's"`
 }
 
 func (s routes) registerVisits(router huma.API) {
