@@ -12,8 +12,8 @@ import (
 func TestSomebodyDecidesOnEveryChange(t *testing.T) {
 	for _, kind := range []string{change.Normal, change.Standard, change.Emergency} {
 		for _, risk := range []change.Risk{"", change.Low, change.Moderate, change.High, change.VeryHigh} {
-			said := map[string]string{change.FieldType: kind, change.FieldRisk: string(risk)}
-			asked := func(group approval.Asked) bool { return group.Fits(func(field string) string { return said[field] }) }
+			fields := map[string]string{change.FieldType: kind, change.FieldRisk: string(risk)}
+			asked := func(group approval.Asked) bool { return group.Fits(func(field string) string { return fields[field] }) }
 			if !slices.ContainsFunc(change.UsualApproval().Groups, asked) {
 				t.Errorf("nobody decides on a change that is %s, with the risk %q", kind, risk)
 			}

@@ -37,7 +37,7 @@ func office(t *testing.T) *sla.Calendar {
 // Worked examples of notice deadlines.
 func TestTheLastDayForNotice(t *testing.T) {
 	today := day(t, "2026-12-17")
-	for name, one := range map[string]struct {
+	for name, tc := range map[string]struct {
 		terms       contract.Terms
 		on          sla.Date
 		end, notice string
@@ -69,14 +69,14 @@ func TestTheLastDayForNotice(t *testing.T) {
 			terms: contract.Terms{End: day(t, "2026-03-31")}, on: today, end: "2026-03-31", notice: "2026-03-31", sendBy: "2026-03-31",
 		},
 	} {
-		terms := one.terms
-		if !one.on.IsZero() {
-			terms = terms.On(one.on)
+		terms := tc.terms
+		if !tc.on.IsZero() {
+			terms = terms.On(tc.on)
 		}
 		notice := terms.NoticeUntil()
-		if terms.End != day(t, one.end) || notice != day(t, one.notice) || contract.SendBy(notice, office(t)) != day(t, one.sendBy) {
+		if terms.End != day(t, tc.end) || notice != day(t, tc.notice) || contract.SendBy(notice, office(t)) != day(t, tc.sendBy) {
 			t.Errorf("%s: ends %v, notice until %v, sent by %v; want %s, %s, %s",
-				name, terms.End, notice, contract.SendBy(notice, office(t)), one.end, one.notice, one.sendBy)
+				name, terms.End, notice, contract.SendBy(notice, office(t)), tc.end, tc.notice, tc.sendBy)
 		}
 	}
 	if left := today.DaysUntil(day(t, "2026-12-31")); left != 14 {
@@ -88,7 +88,7 @@ func TestTheLastDayForNotice(t *testing.T) {
 }
 
 func TestTheFirstTermEndsWithItsPeriod(t *testing.T) {
-	for _, one := range []struct {
+	for _, tc := range []struct {
 		start, end string
 		renewal    contract.Renewal
 	}{
@@ -100,8 +100,8 @@ func TestTheFirstTermEndsWithItsPeriod(t *testing.T) {
 		{"2026-07-01", "", contract.ByMonths},
 		{"", "", contract.ToYear},
 	} {
-		if got := contract.FirstTermEnd(day(t, one.start), one.renewal); got != day(t, one.end) {
-			t.Errorf("from %s, to the end of a %s: %v, want %s", one.start, one.renewal, got, one.end)
+		if got := contract.FirstTermEnd(day(t, tc.start), tc.renewal); got != day(t, tc.end) {
+			t.Errorf("from %s, to the end of a %s: %v, want %s", tc.start, tc.renewal, got, tc.end)
 		}
 	}
 }

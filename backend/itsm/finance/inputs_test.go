@@ -17,7 +17,7 @@ func TestAnEditOfAPriceGetsItsEffectiveDate(t *testing.T) {
 		}
 		return v
 	}
-	for name, one := range map[string]struct {
+	for name, tc := range map[string]struct {
 		before, after Version
 		dated, keep   bool
 		from          string
@@ -35,9 +35,9 @@ func TestAnEditOfAPriceGetsItsEffectiveDate(t *testing.T) {
 			before: version("", 100, "2026-12-31"), after: version("", 100, "2027-12-31"), from: "2027-01-01", keep: true,
 		},
 	} {
-		got, revised := LicencePrice.Revise(one.before, one.after, one.dated, today)
-		if revised != (one.from != "") || revised && got.From.String() != one.from || got.Keep != one.keep {
-			t.Errorf("%s: %+v, want from %q and keep %v", name, got, one.from, one.keep)
+		got, revised := LicencePrice.Revise(tc.before, tc.after, tc.dated, today)
+		if revised != (tc.from != "") || revised && got.From.String() != tc.from || got.Keep != tc.keep {
+			t.Errorf("%s: %+v, want from %q and keep %v", name, got, tc.from, tc.keep)
 		}
 	}
 }

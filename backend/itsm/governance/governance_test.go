@@ -15,8 +15,8 @@ func TestASampleIsWhatSha256sumGives(t *testing.T) {
 }
 
 func TestOwnEntriesReplaceAndExtendAFramework(t *testing.T) {
-	usual := []Framework{{Key: "a", Entries: []Requirement{{Number: "1"}, {Number: "2"}}}}
-	got := Laid(Laid(usual, Framework{Key: "a", Entries: []Requirement{{Number: "3"}, {Number: "2", Title: "Ours"}}}), Framework{Key: "b"})
+	builtIn := []Framework{{Key: "a", Entries: []Requirement{{Number: "1"}, {Number: "2"}}}}
+	got := Laid(Laid(builtIn, Framework{Key: "a", Entries: []Requirement{{Number: "3"}, {Number: "2", Title: "Ours"}}}), Framework{Key: "b"})
 	if len(got) != 2 || len(got[0].Entries) != 3 || got[0].Entries[1].Title != "Ours" {
 		t.Error(got)
 	}

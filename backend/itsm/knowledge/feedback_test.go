@@ -18,7 +18,7 @@ func TestAnArticleWaitsForWhoeverKeepsIt(t *testing.T) {
 	remark := feedbackItem(1, map[string]record.Value{"text": record.Text("Step 3 is missing"), "helped": record.Flag(false)})
 	answered := feedbackItem(2, map[string]record.Value{"text": record.Text("Added"), "answers": record.Text(record.ID{1}.String())})
 	removed := record.Item{ID: record.ID{3}}
-	for name, one := range map[string]struct {
+	for name, tc := range map[string]struct {
 		status string
 		review time.Time
 		items  []record.Item
@@ -36,20 +36,20 @@ func TestAnArticleWaitsForWhoeverKeepsIt(t *testing.T) {
 		"it is retired with all its dues": {status: knowledge.Retired, review: now, items: []record.Item{remark}},
 	} {
 		state := &record.State{Fields: map[string]record.Field{
-			knowledge.FieldStatus:   {Values: []record.Held{{Value: record.Text(one.status)}}},
-			knowledge.FieldFeedback: {Items: one.items},
+			knowledge.FieldStatus:   {Values: []record.Held{{Value: record.Text(tc.status)}}},
+			knowledge.FieldFeedback: {Items: tc.items},
 		}}
-		if !one.review.IsZero() {
-			state.Fields[knowledge.FieldReviewOn] = record.Field{Values: []record.Held{{Value: record.Instant(clock.At(one.review))}}}
+		if !tc.review.IsZero() {
+			state.Fields[knowledge.FieldReviewOn] = record.Field{Values: []record.Held{{Value: record.Instant(clock.At(tc.review))}}}
 		}
-		if got := knowledge.Waits(state, now); got != one.waits {
-			t.Errorf("%s: waits %v, want %v", name, got, one.waits)
+		if got := knowledge.Waits(state, now); got != tc.waits {
+			t.Errorf("%s: waits %v, want %v", name, got, tc.waits)
 		}
 	}
 }
 
 func TestWhoeverReadsMaySayHowItHelped(t *testing.T) {
-	for name, one := range map[string]struct {
+	for name, tc := range map[string]struct {
 		mutation record.Mutation
 		rating   bool
 	}{
@@ -59,8 +59,8 @@ func TestWhoeverReadsMaySayHowItHelped(t *testing.T) {
 		"an answer":     {record.Mutation{Op: record.OpAppend, Field: knowledge.FieldFeedback, Value: record.Named(map[string]record.Value{"answers": record.Text("x")})}, false},
 		"another title": {record.Mutation{Op: record.OpSet, Field: knowledge.FieldTitle, Value: record.Text("x")}, false},
 	} {
-		if got := knowledge.IsRating(&one.mutation); got != one.rating {
-			t.Errorf("%s is a rating: %v, want %v", name, got, one.rating)
+		if got := knowledge.IsRating(&tc.mutation); got != tc.rating {
+			t.Errorf("%s is a rating: %v, want %v", name, got, tc.rating)
 		}
 	}
 }

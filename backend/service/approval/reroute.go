@@ -7,7 +7,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Substitutes tells Reroute who has left and who can decide instead.
+// Substitutes supplies Reroute with who has left and who can decide instead.
 type Substitutes struct {
 	Inactive func(person record.ID) bool
 	// For returns the active people who may take over a person's seat in a group, best first.

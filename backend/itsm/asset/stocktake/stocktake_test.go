@@ -45,8 +45,8 @@ func TestRoundsAtOnePlaceInOneWeekAreOneStockTake(t *testing.T) {
 			t.Errorf("with %d belong %v", of, got)
 			continue
 		}
-		for i, one := range got {
-			if one.ID != id(want[i]) {
+		for i, round := range got {
+			if round.ID != id(want[i]) {
 				t.Errorf("with %d belong %v", of, got)
 			}
 		}

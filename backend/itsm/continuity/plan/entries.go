@@ -14,11 +14,9 @@ import (
 	"holdfast/backend/itsm/continuity/bia"
 )
 
-// Actions of a timeline entry.
-//
 // The entries in an event's lists hold only texts and numbers, with lists of texts as lines, so that they survive an export unchanged.
 
-// What people say of a step.
+// Actions of a timeline entry.
 const (
 	Begun    = "begun"
 	Done     = "done"

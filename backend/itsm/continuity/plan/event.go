@@ -117,15 +117,15 @@ func EventOf(states []*record.State) *Event {
 // progressEntries returns, by step key, the begun, done and skipped entries that have not been undone.
 func (e *Event) progressEntries() map[string][]Tick {
 	undone := map[record.ID]bool{}
-	for _, tick := range e.Ticks {
-		for _, id := range tick.Undoes {
+	for _, entry := range e.Ticks {
+		for _, id := range entry.Undoes {
 			undone[id] = true
 		}
 	}
 	byStep := map[string][]Tick{}
-	for _, tick := range e.Ticks {
-		if !undone[tick.ID] && (tick.What == Begun || tick.What == Done || tick.What == Skipped) {
-			byStep[tick.Step] = append(byStep[tick.Step], tick)
+	for _, entry := range e.Ticks {
+		if !undone[entry.ID] && (entry.What == Begun || entry.What == Done || entry.What == Skipped) {
+			byStep[entry.Step] = append(byStep[entry.Step], entry)
 		}
 	}
 	return byStep
@@ -133,23 +133,23 @@ func (e *Event) progressEntries() map[string][]Tick {
 
 // PrepareEntry validates a new timeline entry and returns why it is refused, or "". An entry that reopens a step is made to list the
 // entries that it undoes, so that concurrent entries by others survive.
-func (e *Event) Complete(tick *Tick, now time.Time) string {
-	at := slices.IndexFunc(e.Steps, func(s Step) bool { return s.Key == tick.Step })
+func (e *Event) Complete(entry *Tick, now time.Time) string {
+	at := slices.IndexFunc(e.Steps, func(s Step) bool { return s.Key == entry.Step })
 	switch {
-	case !tick.At.IsZero() && (tick.At.Before(e.Start.Truncate(time.Minute)) || tick.At.After(now)):
+	case !entry.At.IsZero() && (entry.At.Before(e.Start.Truncate(time.Minute)) || entry.At.After(now)):
 		return "This time lies before the start of the event, or has not come yet. Correct it, or the start."
-	case tick.What == Noted && tick.Text == "":
+	case entry.What == Noted && entry.Text == "":
 		return "Write down what happened."
-	case at < 0 && (tick.Step != "" || tick.What != Noted):
+	case at < 0 && (entry.Step != "" || entry.What != Noted):
 		return "This event has no such step."
-	case tick.What != Done || len(e.Steps[at].Answers) == 0:
-		tick.Answer = ""
-	case !slices.Contains(e.Steps[at].Answers, tick.Answer):
+	case entry.What != Done || len(e.Steps[at].Answers) == 0:
+		entry.Answer = ""
+	case !slices.Contains(e.Steps[at].Answers, entry.Answer):
 		return "This step is a decision. Choose one of its answers."
 	}
-	if tick.What == Reopened {
-		for _, seen := range e.progressEntries()[tick.Step] {
-			tick.Undoes = append(tick.Undoes, seen.ID)
+	if entry.What == Reopened {
+		for _, seen := range e.progressEntries()[entry.Step] {
+			entry.Undoes = append(entry.Undoes, seen.ID)
 		}
 	}
 	return ""

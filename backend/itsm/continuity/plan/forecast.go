@@ -147,16 +147,16 @@ func (p *Progress) linkPrerequisites(earlier map[string]*Progress) {
 // applyTimeline sets a step's status and times from its timeline entries, oldest first. Done takes precedence over skipped.
 func (p *Progress) applyTimeline(entries []Tick, now time.Time) {
 	first := map[string]time.Time{}
-	for _, logged := range entries {
-		if _, seen := first[logged.What]; !seen {
-			first[logged.What] = logged.At
+	for _, entry := range entries {
+		if _, seen := first[entry.What]; !seen {
+			first[entry.What] = entry.At
 		}
-		if logged.What != Skipped && !slices.Contains(p.By, logged.By) {
-			p.By = append(p.By, logged.By)
+		if entry.What != Skipped && !slices.Contains(p.By, entry.By) {
+			p.By = append(p.By, entry.By)
 			p.Person = p.By[0]
 		}
-		if logged.Answer != "" && !slices.Contains(p.Given, logged.Answer) {
-			p.Given = append(p.Given, logged.Answer)
+		if entry.Answer != "" && !slices.Contains(p.Given, entry.Answer) {
+			p.Given = append(p.Given, entry.Answer)
 		}
 	}
 	switch {

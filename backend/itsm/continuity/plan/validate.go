@@ -85,8 +85,8 @@ func Refusal(records Records, plan, step record.ID, field string, value record.V
 		}
 	case FieldIncludes:
 		included := func(by *record.State) (plans []record.ID) {
-			for _, one := range records.Naming(KindStep, FieldPlan, by.ID) {
-				plans = append(plans, one.Shown(FieldIncludes).AsRef())
+			for _, planStep := range records.Naming(KindStep, FieldPlan, by.ID) {
+				plans = append(plans, planStep.Shown(FieldIncludes).AsRef())
 			}
 			return plans
 		}

@@ -98,7 +98,7 @@ func TestCoresAreCountedInPacksWithAtLeastSoMany(t *testing.T) {
 }
 
 func TestAStarStandsForWhatFollows(t *testing.T) {
-	for _, one := range []struct {
+	for _, tc := range []struct {
 		program, installed string
 		fits               bool
 	}{
@@ -108,8 +108,8 @@ func TestAStarStandsForWhatFollows(t *testing.T) {
 		{"*", "Anything", false},
 		{"", "", false},
 	} {
-		if got := licence.Fits(one.program, one.installed); got != one.fits {
-			t.Errorf("%q is about %q: %v", one.program, one.installed, got)
+		if got := licence.Fits(tc.program, tc.installed); got != tc.fits {
+			t.Errorf("%q is about %q: %v", tc.program, tc.installed, got)
 		}
 	}
 }
