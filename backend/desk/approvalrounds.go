@@ -89,7 +89,7 @@ func firstApprovalState(machine *workflow.Machine) string {
 // record that lacks a required field stays where it is.
 func (d *Decider) submitForApproval(r record.Reader, e *record.Edit, machine *workflow.Machine, state *record.State, field, to string) []record.Mutation {
 	from := machine.Initial()
-	if len(machine.Missing(from, to, func(name string) bool { return IsFilled(state, name) })) > 0 {
+	if len(machine.Missing(from, to, func(name string) bool { return isFilled(state, name) })) > 0 {
 		return nil
 	}
 	asked := d.startRound(r, e, machine, state, nil, to)
@@ -222,7 +222,7 @@ func (d *Decider) concludeRound(
 			}
 		}
 	}
-	missing := machine.Missing(from, to, func(name string) bool { return IsFilled(state, name) })
+	missing := machine.Missing(from, to, func(name string) bool { return isFilled(state, name) })
 	if to == "" || len(reasons) == 0 && len(missing) > 0 {
 		return nil
 	}

@@ -38,7 +38,7 @@ func (d *Decider) assignmentTransition(r record.Reader, e *record.Edit, state *r
 	status := workflowField(kind)
 	now, was := state.Shown(status).AsText(), before.Shown(status).AsText()
 	agent, former := state.Shown(trait.FieldAssignee), before.Shown(trait.FieldAssignee)
-	filled := func(field string) bool { return IsFilled(state, field) }
+	filled := func(field string) bool { return isFilled(state, field) }
 	switch {
 	case was != "" && now != was: // the edit has a transition of its own
 		return nil

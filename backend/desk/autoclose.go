@@ -14,7 +14,7 @@ const ActionAutoClose = "auto_close"
 // AutoClose returns the system edit that closes a committed record whose workflow says that it is due to close. Only the leader
 // proposes it, so that it happens once. If the record is reopened before the edit is decided, the edit has no effect.
 func (d Timers) AutoClose(state *record.State, now time.Time) (draft record.Draft, due bool) {
-	if at, closes := d.ClosesAt(state); !closes || at > clock.At(now) {
+	if at, closes := d.closesAt(state); !closes || at > clock.At(now) {
 		return record.Draft{}, false
 	}
 	machine, _ := d.MachineOf(state)
@@ -25,9 +25,9 @@ func (d Timers) AutoClose(state *record.State, now time.Time) (draft record.Draf
 	return record.Draft{Space: state.Space, Action: ActionAutoClose, Mutations: []record.Mutation{m}}, true
 }
 
-// ClosesAt returns when a resolved record closes automatically if it does not change. It reports false if it never does, which includes
+// closesAt returns when a resolved record closes automatically if it does not change. It reports false if it never does, which includes
 // major incidents and records whose status has conflicting values.
-func (d Timers) ClosesAt(state *record.State) (at clock.Stamp, closes bool) {
+func (d Timers) closesAt(state *record.State) (at clock.Stamp, closes bool) {
 	status := state.Fields[trait.FieldStatus]
 	machine, ok := d.MachineOf(state)
 	if !ok || !d.Kinds().Has(state.Kind, trait.Staged) || state.Archived || d.IsWorkedOnElsewhere(d.Views(), state) || len(status.Values) != 1 ||

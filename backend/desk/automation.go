@@ -15,8 +15,8 @@ import (
 	"holdfast/backend/service/automation"
 )
 
-// ActionAutomate is the action of the system edits that run an automation rule.
-const ActionAutomate = "automate"
+// actionAutomate is the action of the system edits that run an automation rule.
+const actionAutomate = "automate"
 
 // triggerRules returns a pending run for each automation rule that an edit triggers. The rule's actions follow in a separate edit, so
 // that the history tells them apart. derived holds the edit's other consequences.
@@ -115,7 +115,7 @@ func valueAsList(value record.Value) []record.Value {
 
 // ruleChain returns the automation rules whose runs led to an edit, including its own. It returns nil for any other edit.
 func ruleChain(e *record.Edit) []string {
-	if e.Action != ActionAutomate {
+	if e.Action != actionAutomate {
 		return nil
 	}
 	for i := range e.Mutations {
@@ -162,7 +162,7 @@ func (d Automation) AutomationEdit(r record.Reader, state *record.State) *record
 		}
 	}
 	end := run.End(state.ID, failure)
-	draft := SystemDraft(state.Space, ActionAutomate, append(mutations, end.Entry(state.ID)))
+	draft := SystemDraft(state.Space, actionAutomate, append(mutations, end.Entry(state.ID)))
 	return &draft
 }
 
@@ -176,7 +176,7 @@ func (d Automation) ruleMutations(r record.Reader, state *record.State, rule *au
 	if err != nil {
 		return nil, err
 	}
-	mutations, err := effectiveMutations(d.Desk, state, ActionAutomate, requested)
+	mutations, err := effectiveMutations(d.Desk, state, actionAutomate, requested)
 	if err != nil {
 		return nil, err
 	}
@@ -187,7 +187,7 @@ func (d Automation) ruleMutations(r record.Reader, state *record.State, rule *au
 	if len(mutations) == 0 {
 		return nil, nil
 	}
-	return d.PrepareMutations(state, record.ID{}, ActionAutomate, mutations)
+	return d.PrepareMutations(state, record.ID{}, actionAutomate, mutations)
 }
 
 // actionComments returns the reply and the note of an automation action, with their placeholders filled in.

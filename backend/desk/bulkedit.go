@@ -10,8 +10,8 @@ import (
 	"holdfast/backend/engine/workflow"
 )
 
-// MaxBulkRecords limits the records of one bulk edit.
-const MaxBulkRecords = 20_000
+// maxBulkRecords limits the records of one bulk edit.
+const maxBulkRecords = 20_000
 
 // BulkResult is the outcome of a bulk edit, or of its dry run.
 type Together struct {
@@ -38,12 +38,12 @@ type Unfit struct {
 // their errors. With dry, nothing is saved.
 func (d *Desk) ChangeTogether(ctx context.Context, actor Actor, intents []Intent, dry bool) (*Together, error) {
 	const op = "desk.ChangeTogether"
-	if len(intents) == 0 || len(intents) > MaxBulkRecords {
+	if len(intents) == 0 || len(intents) > maxBulkRecords {
 		return nil, fault.Newf(
 			fault.Invalid,
 			op,
 			"Between 1 and %d records can be changed at once; these are %d. Narrow the list first.",
-			MaxBulkRecords,
+			maxBulkRecords,
 			len(intents),
 		)
 	}

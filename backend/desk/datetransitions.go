@@ -13,7 +13,7 @@ import (
 
 // Actions of the system edits that become due on a date.
 const (
-	ActionDateTransition = "on_day"  // a transition is taken because its date has come
+	actionDateTransition = "on_day"  // a transition is taken because its date has come
 	ActionProlong        = "prolong" // a contract is renewed automatically because nobody has given notice
 )
 
@@ -30,9 +30,9 @@ func isDateTransition(step workflow.Transition) bool {
 	return step.TakenOn != "" || step.TakenAfter != ""
 }
 
-// DateTransitionEdit returns the system edit that takes a transition whose date has come. If none is due, next is when one will be if
+// dateTransitionEdit returns the system edit that takes a transition whose date has come. If none is due, next is when one will be if
 // the record does not change, or zero.
-func (d Timers) DateTransitionEdit(state *record.State, now time.Time) (draft record.Draft, due bool, next clock.Stamp) {
+func (d Timers) dateTransitionEdit(state *record.State, now time.Time) (draft record.Draft, due bool, next clock.Stamp) {
 	machine, hasWorkflow := d.Machine(state.Kind)
 	status := state.Fields[trait.FieldStatus]
 	if !hasWorkflow || state.Archived || len(status.Values) != 1 || !d.Kinds().Has(state.Kind, trait.Staged) {
@@ -50,7 +50,7 @@ func (d Timers) DateTransitionEdit(state *record.State, now time.Time) (draft re
 		}
 		m := record.Mutation{Op: record.OpTransition, Record: state.ID, Field: trait.FieldStatus, From: from, Value: record.Text(step.To)}
 		state.Complete(&m)
-		return record.Draft{Space: state.Space, Action: ActionDateTransition, Mutations: []record.Mutation{m}}, true, 0
+		return record.Draft{Space: state.Space, Action: actionDateTransition, Mutations: []record.Mutation{m}}, true, 0
 	}
 	return record.Draft{}, false, next
 }
@@ -71,6 +71,6 @@ func (d Timers) transitionDate(state *record.State, step workflow.Transition) ti
 
 // isDateTransitionObsolete reports whether a proposed transition is no longer due, because it was taken or its date was changed.
 func (d *Decider) isDateTransitionObsolete(state *record.State, e *record.Edit, received clock.Stamp) bool {
-	pending, due, _ := d.desk.Timers().DateTransitionEdit(state, min(e.Time, received).Time())
+	pending, due, _ := d.desk.Timers().dateTransitionEdit(state, min(e.Time, received).Time())
 	return !due || !pending.Mutations[0].Value.Equal(e.Mutations[0].Value)
 }

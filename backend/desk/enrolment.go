@@ -66,12 +66,12 @@ func (d Cluster) Found(ctx context.Context, f Founding) (record.EditID, error) {
 		{ID: site, Kind: identity.Site, Fields: map[string]record.Value{
 			identity.FieldTitle: record.Text(f.SiteName), identity.FieldCode: record.Text(f.SiteCode), identity.FieldZone: record.Text(f.SiteZone),
 		}},
-		DeviceCreation(DeviceFacts{
+		deviceCreation(DeviceFacts{
 			Key: f.Device, Name: f.DeviceName, Role: identity.RoleNode, Site: f.SiteCode, Person: f.Person, Address: f.Address,
 		}),
 	}
 	if f.Person != (record.ID{}) {
-		creations = append(creations, PersonCreation(f.Person, f.PersonName, f.SiteCode, RoleAdministrator))
+		creations = append(creations, personCreation(f.Person, f.PersonName, f.SiteCode, RoleAdministrator))
 	}
 	return d.appendCreations(ctx, ActionFound, creations)
 }
@@ -93,8 +93,8 @@ func (d Cluster) appendCreations(ctx context.Context, action string, creations [
 	return ids[0], nil
 }
 
-// PersonCreation returns the creation of an active person with one role.
-func PersonCreation(id record.ID, name, site, role string) Creation {
+// personCreation returns the creation of an active person with one role.
+func personCreation(id record.ID, name, site, role string) Creation {
 	return Creation{
 		ID: id, Kind: identity.Person,
 		Fields: map[string]record.Value{
@@ -115,8 +115,8 @@ type DeviceFacts struct {
 	Invite  record.ID // the record of the invite that it joined with, or zero
 }
 
-// DeviceCreation returns the creation of a device's record.
-func DeviceCreation(f DeviceFacts) Creation {
+// deviceCreation returns the creation of a device's record.
+func deviceCreation(f DeviceFacts) Creation {
 	return Creation{
 		ID: identity.DeviceRecord(record.DeviceOf(f.Key)), Kind: identity.Device,
 		Fields: map[string]record.Value{
@@ -127,8 +127,8 @@ func DeviceCreation(f DeviceFacts) Creation {
 	}
 }
 
-// ActionAdmit is the action of an edit that enrols a new device.
-const ActionAdmit = "admit"
+// actionAdmit is the action of an edit that enrols a new device.
+const actionAdmit = "admit"
 
 // Admit enrols a device, and creates its person if they are new; with first, as the administrator. A known person without a role, such
 // as an imported one, becomes a technician. The same edit uses up the invite, and has no effect if another device has used it by the
@@ -145,14 +145,14 @@ func (d Cluster) Admit(ctx context.Context, f DeviceFacts, personName string, fi
 		if first {
 			role = RoleAdministrator
 		}
-		creations = append(creations, PersonCreation(f.Person, cmp.Or(personName, f.Name), f.Site, role))
+		creations = append(creations, personCreation(f.Person, cmp.Or(personName, f.Name), f.Site, role))
 	}
 	device, err := d.store.View(identity.DeviceRecord(record.DeviceOf(f.Key)))
 	if err != nil {
 		return record.EditID{}, err
 	}
 	if device == nil {
-		creations = append(creations, DeviceCreation(f))
+		creations = append(creations, deviceCreation(f))
 	}
 	if f.Invite != (record.ID{}) {
 		used, err := d.store.View(f.Invite)
@@ -172,7 +172,7 @@ func (d Cluster) Admit(ctx context.Context, f DeviceFacts, personName string, fi
 	}
 	var admission record.EditID
 	if len(creations) > 0 {
-		if admission, err = d.appendCreations(ctx, ActionAdmit, creations); err != nil {
+		if admission, err = d.appendCreations(ctx, actionAdmit, creations); err != nil {
 			return record.EditID{}, err
 		}
 	}
@@ -184,7 +184,7 @@ func (d Cluster) grantDefaultRole(ctx context.Context, person *record.State) err
 	if person == nil || person.Kind != identity.Person || !identity.Works(person) || len(person.Fields[identity.FieldRoles].Elements) > 0 {
 		return nil
 	}
-	_, err := d.appendOne(ctx, record.Draft{Space: person.Space, Action: ActionAdmit, Mutations: []record.Mutation{
+	_, err := d.appendOne(ctx, record.Draft{Space: person.Space, Action: actionAdmit, Mutations: []record.Mutation{
 		{Op: record.OpAdd, Record: person.ID, Field: identity.FieldRoles, Value: record.Text(RoleTechnician)},
 	}})
 	return err

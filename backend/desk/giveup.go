@@ -8,8 +8,8 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// ActionGiveUp is the action of an edit that abandons other edits which wait for a missing record.
-const ActionGiveUp = "give_up"
+// actionGiveUp is the action of an edit that abandons other edits which wait for a missing record.
+const actionGiveUp = "give_up"
 
 // GiveUp abandons tentative edits that wait for a record which no longer exists. The leader then decides them as they are, which
 // unblocks the edits behind them. It saves one edit for each space. It fails with fault.Conflict if an edit waits for no missing
@@ -25,7 +25,7 @@ func (d *Desk) GiveUp(ctx context.Context, actor Actor, edits []*record.Edit) er
 		at := slices.IndexFunc(drafts, func(draft record.Draft) bool { return draft.Space == edit.Space })
 		if at < 0 {
 			at = len(drafts)
-			drafts = append(drafts, record.Draft{Space: edit.Space, Author: actor.Person, Action: ActionGiveUp})
+			drafts = append(drafts, record.Draft{Space: edit.Space, Author: actor.Person, Action: actionGiveUp})
 		}
 		drafts[at].Mutations = append(drafts[at].Mutations, record.Mutation{Op: record.OpSettle, Record: about, Seen: []record.EditID{edit.ID}})
 	}

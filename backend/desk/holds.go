@@ -11,20 +11,20 @@ import (
 	"holdfast/backend/engine/workflow"
 )
 
-// ActionResume is the action of the system edits that resume a record whose hold has expired.
-const ActionResume = "auto_resume"
+// actionResume is the action of the system edits that resume a record whose hold has expired.
+const actionResume = "auto_resume"
 
 // Resume returns the system edit that resumes a committed record whose hold has expired. The leader proposes it, as with AutoClose.
 func (d Timers) Resume(state *record.State, now time.Time) (draft record.Draft, due bool) {
-	at, resumes := d.ResumesAt(state)
+	at, resumes := d.resumesAt(state)
 	if !resumes || at > clock.At(now) {
 		return record.Draft{}, false
 	}
-	return record.Draft{Space: state.Space, Action: ActionResume, Mutations: []record.Mutation{d.Transitions().ResumeTransition(state)}}, true
+	return record.Draft{Space: state.Space, Action: actionResume, Mutations: []record.Mutation{d.Transitions().ResumeTransition(state)}}, true
 }
 
-// ResumesAt returns when a record on hold resumes automatically. It reports false if a person has to resume it.
-func (d Timers) ResumesAt(state *record.State) (at clock.Stamp, resumes bool) {
+// resumesAt returns when a record on hold resumes automatically. It reports false if a person has to resume it.
+func (d Timers) resumesAt(state *record.State) (at clock.Stamp, resumes bool) {
 	until := state.Shown(trait.FieldHeldUntil)
 	if len(until) == 0 || state.Archived || sitemove.MovedTo(state) != "" || len(state.Fields[trait.FieldStatus].Values) != 1 ||
 		d.PhaseOf(state) != string(workflow.Paused) {

@@ -47,7 +47,7 @@ func (d Timers) closeImported(state *record.State, now clock.Stamp) []record.Mut
 	if !due {
 		return nil
 	}
-	over, _ := d.ClosesAt(state)
+	over, _ := d.closesAt(state)
 	step := closing.Mutations[0]
 	step.On = over
 	settled := []record.Mutation{step}

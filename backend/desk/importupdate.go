@@ -16,11 +16,11 @@ const importNeedsApprovalMessage = "This status needs an approval, which an impo
 // imported from. An import that updates such a record is an ordinary edit, not history.
 func isManagedHere(state *record.State) bool {
 	status := state.Origin(trait.FieldStatus)
-	return !wasImported(state) || IsFilled(state, trait.FieldStatus) && status.On == 0 && status.Edit != state.Created.Edit
+	return !wasImported(state) || isFilled(state, trait.FieldStatus) && status.On == 0 && status.Edit != state.Created.Edit
 }
 
 func wasImported(state *record.State) bool {
-	return state.Created.On != 0 || IsFilled(state, trait.FieldSource) || IsFilled(state, trait.FieldSourceNumber)
+	return state.Created.On != 0 || isFilled(state, trait.FieldSource) || isFilled(state, trait.FieldSourceNumber)
 }
 
 // validateImport applies the rules for blackouts, approvals and attestations to an import's updates of existing records.

@@ -13,17 +13,17 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// ActionInactivity is the action of the system edits that trigger automation rules because nobody has edited a record for long enough.
-const ActionInactivity = "quiet"
+// actionInactivity is the action of the system edits that trigger automation rules because nobody has edited a record for long enough.
+const actionInactivity = "quiet"
 
 // HasInactivityRules reports whether any automation rule is triggered by inactivity.
 func (r *Rulebook) WaitsForQuiet() bool {
 	return slices.ContainsFunc(r.Automation, func(rule automation.Rule) bool { return slices.Contains(rule.On, automation.Quiet) })
 }
 
-// InactivityEdit returns the system edit that triggers the rules whose period of inactivity has passed on a record, or nil. Each is
+// inactivityEdit returns the system edit that triggers the rules whose period of inactivity has passed on a record, or nil. Each is
 // triggered once until a person edits the record again. next is when the next rule is due, or zero.
-func (d Automation) InactivityEdit(r record.Reader, state *record.State, now time.Time) (draft *record.Draft, next clock.Stamp) {
+func (d Automation) inactivityEdit(r record.Reader, state *record.State, now time.Time) (draft *record.Draft, next clock.Stamp) {
 	kind, defined := d.Kinds().Kind(state.Kind)
 	if !defined || !kind.Has(trait.Staged) || state.Archived || sitemove.MovedTo(state) != "" || d.PhaseOf(state) == string(workflow.Closed) {
 		return nil, 0
@@ -55,7 +55,7 @@ func (d Automation) InactivityEdit(r record.Reader, state *record.State, now tim
 	if len(notes) == 0 {
 		return nil, next
 	}
-	made := SystemDraft(state.Space, ActionInactivity, notes)
+	made := SystemDraft(state.Space, actionInactivity, notes)
 	return &made, next
 }
 
@@ -83,6 +83,6 @@ func lastEditByPerson(state *record.State) record.Origin {
 // isInactivityEditObsolete reports whether the rules of a proposed edit were already triggered, or a person has edited the record
 // since.
 func (d *Decider) isInactivityEditObsolete(r record.Reader, state *record.State, e *record.Edit, received clock.Stamp) bool {
-	pending, _ := d.desk.Automation().InactivityEdit(r, state, min(e.Time, received).Time())
+	pending, _ := d.desk.Automation().inactivityEdit(r, state, min(e.Time, received).Time())
 	return pending == nil || !slices.EqualFunc(pending.Mutations, e.Mutations, func(a, b record.Mutation) bool { return a.Item == b.Item })
 }

@@ -18,32 +18,32 @@ func (d *Decider) isObsolete(r record.Reader, e *record.Edit, received clock.Sta
 		return false, err
 	}
 	switch e.Action {
-	case ActionAdmit:
+	case actionAdmit:
 		return isInviteUsed(r, e)
 	case ActionAutoClose:
 		if state == nil {
 			return true, nil
 		}
-		at, closes := d.desk.Timers().ClosesAt(state)
+		at, closes := d.desk.Timers().closesAt(state)
 		return !closes || at > e.Time || state.Shown(trait.FieldStatus).AsText() != e.Mutations[0].From, nil
-	case ActionResume:
+	case actionResume:
 		if state == nil {
 			return true, nil
 		}
-		at, resumes := d.desk.Timers().ResumesAt(state)
+		at, resumes := d.desk.Timers().resumesAt(state)
 		return !resumes || at > e.Time || state.Shown(trait.FieldStatus).AsText() != e.Mutations[0].From, nil
-	case ActionDateTransition:
+	case actionDateTransition:
 		return state == nil || d.isDateTransitionObsolete(state, e, received), nil
 	case ActionReroute:
 		return d.isRerouteObsolete(r, state, e), nil
-	case ActionAutomate:
+	case actionAutomate:
 		return state == nil || isRunFinished(state, e), nil
-	case ActionInactivity:
+	case actionInactivity:
 		return state == nil || d.isInactivityEditObsolete(r, state, e, received), nil
-	case ActionRecur:
+	case actionRecur:
 		return state != nil, nil
 	case ActionMail, ActionPortal, ActionKeep, ActionDirectory, ActionLeaver, ActionCallOut, ActionSchedule, ActionIssue, ActionAccess:
-		return IsSuperseded(state, e), nil
+		return isSuperseded(state, e), nil
 	}
 	if isObsolete := d.desk.hooks.actions[e.Action].IsObsolete; isObsolete != nil {
 		return isObsolete(&ProposalContext{Desk: d.desk, Reader: r, State: state, Edit: e, Received: received})

@@ -44,8 +44,8 @@ func repositoryKinds() []record.Kind {
 // earlier ones.
 const VolumePublications = 64
 
-// VolumeID returns the id of a volume, which is the same in every cluster. Volume 0 is the branch table itself.
-func VolumeID(number int) record.ID {
+// volumeID returns the id of a volume, which is the same in every cluster. Volume 0 is the branch table itself.
+func volumeID(number int) record.ID {
 	if number == 0 {
 		return RepositoryID
 	}
@@ -55,7 +55,7 @@ func VolumeID(number int) record.ID {
 // EachVolume calls do with each committed volume, in order, and stops at the first error.
 func EachVolume(r record.Reader, do func(*record.State) error) error {
 	for number := 0; ; number++ {
-		state, err := r.Committed(VolumeID(number))
+		state, err := r.Committed(volumeID(number))
 		if err != nil || state == nil {
 			return err
 		}
@@ -68,7 +68,7 @@ func EachVolume(r record.Reader, do func(*record.State) error) error {
 // nextVolume returns the volume that takes the next publication, as this device sees it, and whether it must be created.
 func (d Cluster) nextVolume() (id record.ID, isNew bool, err error) {
 	for number := 0; ; number++ {
-		id = VolumeID(number)
+		id = volumeID(number)
 		state, err := d.store.View(id)
 		if err != nil || state == nil {
 			return id, number > 0, err

@@ -47,8 +47,8 @@ func (d Cluster) KeepAuthority(ctx context.Context, actor Actor, sealed, recipie
 	return d.appendOne(ctx, draft)
 }
 
-// ActionBackup is the action of the edits that announce a verified backup.
-const ActionBackup = "back_up"
+// actionBackup is the action of the edits that announce a verified backup.
+const actionBackup = "back_up"
 
 // AnnounceBackup records how far a verified backup reaches, so that replicas no longer have to retain their own committed edits up to
 // there. It does nothing if earlier backups reach as far.
@@ -80,7 +80,7 @@ func (d Cluster) AnnounceBackup(ctx context.Context, actor Actor, frontiers []re
 			mutations = append(mutations, record.Mutation{Op: record.OpRemove, Field: clusterrecovery.FieldCovered, Value: element.Value, Seen: element.Adds})
 		}
 	}
-	_, err = d.Change(ctx, actor, Intent{Record: clusterrecovery.ClusterID, Action: ActionBackup, Mutations: mutations})
+	_, err = d.Change(ctx, actor, Intent{Record: clusterrecovery.ClusterID, Action: actionBackup, Mutations: mutations})
 	return err
 }
 
@@ -153,7 +153,7 @@ func (d Cluster) Reinstate(ctx context.Context, f DeviceFacts) (record.EditID, e
 		return record.EditID{}, err
 	}
 	if state == nil { // it was restored from a backup
-		return d.appendCreations(ctx, ActionRecover, []Creation{DeviceCreation(f)})
+		return d.appendCreations(ctx, ActionRecover, []Creation{deviceCreation(f)})
 	}
 	draft := record.Draft{Space: record.Organisation, Action: ActionRecover}
 	if state.Shown(identity.FieldRole).AsText() != identity.RoleNode {

@@ -9,8 +9,8 @@ import (
 	"holdfast/backend/service/automation"
 )
 
-// ActionRecur is the action of the system edits that create a recurring record.
-const ActionRecur = "recur"
+// actionRecur is the action of the system edits that create a recurring record.
+const actionRecur = "recur"
 
 // RecurrenceEdits returns the system edits that create the recurring records that are due, once for each site. Of the occurrences
 // missed while there was no leader, only the latest is created. errs holds the failures, by the recurrence's label.
@@ -64,7 +64,7 @@ func (d Automation) recurrenceDraft(recurring *automation.Recurring, site string
 			fields[field.Name] = value
 		}
 	}
-	creation := Creation{ID: id, Kind: recurring.Kind, Site: site, Action: ActionRecur, Fields: fields, Elements: map[string][]record.Value{}}
+	creation := Creation{ID: id, Kind: recurring.Kind, Site: site, Action: actionRecur, Fields: fields, Elements: map[string][]record.Value{}}
 	for _, tag := range recurring.Tags {
 		creation.Elements[trait.FieldTags] = append(creation.Elements[trait.FieldTags], record.Text(tag))
 	}

@@ -50,7 +50,7 @@ func (d Transitions) keepExisting(
 		}
 		required, expired := requiredToReach(machine, state.Text(m.Field), m.Value.AsText()), d.expiredReasons(machine, state, &m)
 		adapted[i].With = slices.DeleteFunc(slices.Clone(m.With), func(pair record.Pair) bool {
-			keep := slices.Contains(required, pair.Field) && IsFilled(state, pair.Field) &&
+			keep := slices.Contains(required, pair.Field) && isFilled(state, pair.Field) &&
 				!slices.Contains(expired, pair.Field) && !slices.Contains(replaced, pair.Field)
 			if keep && !state.Shown(pair.Field).Equal(pair.Value) {
 				kept = append(kept, pair)

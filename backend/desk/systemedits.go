@@ -40,7 +40,7 @@ func HasAllEntries(state *record.State, mutations []record.Mutation) bool {
 	return true
 }
 
-// Actions of the system edits that two nodes may both propose. IsSuperseded recognises the second one.
+// Actions of the system edits that two nodes may both propose. isSuperseded recognises the second one.
 const (
 	ActionMail      = "mail"
 	ActionPortal    = "portal"
@@ -53,9 +53,9 @@ const (
 	ActionCallOut   = "call_out"
 )
 
-// IsSuperseded reports whether a system edit is no longer needed: the record or entry that it adds exists, or the values that it
+// isSuperseded reports whether a system edit is no longer needed: the record or entry that it adds exists, or the values that it
 // replaces have changed since it was proposed.
-func IsSuperseded(state *record.State, e *record.Edit) bool {
+func isSuperseded(state *record.State, e *record.Edit) bool {
 	switch first := &e.Mutations[0]; {
 	case state == nil:
 		return false

@@ -30,21 +30,21 @@ func (d Timers) Timed(r record.Reader, state *record.State, now time.Time) (draf
 	}
 	if !due {
 		var next clock.Stamp
-		draft, due, next = d.DateTransitionEdit(state, now)
+		draft, due, next = d.dateTransitionEdit(state, now)
 		timerNext = earlierNonZero(timerNext, next)
 	}
 	if due {
 		return draft, true, 0
 	}
-	noted, next := d.Automation().InactivityEdit(r, state, now)
+	noted, next := d.Automation().inactivityEdit(r, state, now)
 	if noted != nil {
 		return *noted, true, 0
 	}
 	next = earlierNonZero(next, timerNext)
-	if at, closes := d.ClosesAt(state); closes {
+	if at, closes := d.closesAt(state); closes {
 		next = earlierNonZero(next, at)
 	}
-	if at, resumes := d.ResumesAt(state); resumes {
+	if at, resumes := d.resumesAt(state); resumes {
 		next = earlierNonZero(next, at)
 	}
 	return record.Draft{}, false, next

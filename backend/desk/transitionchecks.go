@@ -69,7 +69,7 @@ func (d Transitions) mayHaveLackedFields(machine *workflow.Machine, s *record.St
 	if phase := machine.Phase(state); phase == workflow.Open || phase == workflow.Paused {
 		return imported || d.RulesOf(s.Kind).IsTicket || state == machine.Initial()
 	}
-	return imported && (s.Fields[trait.FieldReopenCount].Sum > 0 || IsFilled(s, trait.FieldResolvedAt))
+	return imported && (s.Fields[trait.FieldReopenCount].Sum > 0 || isFilled(s, trait.FieldResolvedAt))
 }
 
 // staleTransitionRefusal is the refusal of a transition that no longer applies, because others have changed the state.
@@ -111,7 +111,7 @@ func (d Transitions) MissingFields(machine *workflow.Machine, s *record.State, m
 		given[pair.Field] = len(pair.Value) > 0
 	}
 	missing := machine.Missing(current, m.Value.AsText(), func(field string) bool {
-		return given[field] || IsFilled(s, field)
+		return given[field] || isFilled(s, field)
 	})
 	if rules := d.RulesOf(s.Kind); rules.Required != nil {
 		for _, field := range rules.Required(m.Value.AsText(), ValuesAfter(s, m.With)) {

@@ -113,7 +113,7 @@ func missingOnPath(kind *record.Kind, machine *workflow.Machine, state *record.S
 		for _, name := range machine.Required(step.From, step.To) {
 			definition, known := kind.Field(name)
 			named := func(one record.Definition) bool { return one.Name == name }
-			if known && !IsFilled(state, name) && !slices.ContainsFunc(required, named) {
+			if known && !isFilled(state, name) && !slices.ContainsFunc(required, named) {
 				required = append(required, definition)
 			}
 		}
@@ -134,7 +134,7 @@ func isIntermediateTransition(e *record.Edit, m *record.Mutation) bool {
 	return false
 }
 
-// IsFilled reports whether a record has a value in a field, or in the field that may substitute for it.
-func IsFilled(state *record.State, field string) bool {
+// isFilled reports whether a record has a value in a field, or in the field that may substitute for it.
+func isFilled(state *record.State, field string) bool {
 	return len(state.Shown(field)) > 0 || len(state.Fields[field].Elements) > 0 || len(state.Shown(trait.StandIn(field))) > 0
 }

@@ -110,7 +110,7 @@ func (d Approvals) decideAlone(ctx context.Context, actor Actor, state *record.S
 		return d.Change(ctx, actor, Intent{Record: state.ID, Action: ActionApprove, Mutations: []record.Mutation{TransitionTo(state, step.To)}})
 	}
 	refusal := record.Mutation{Op: record.OpTransition, Field: trait.FieldStatus, From: no.From, Value: record.Text(no.To)}
-	for _, name := range machine.Missing(no.From, no.To, func(name string) bool { return IsFilled(state, name) }) {
+	for _, name := range machine.Missing(no.From, no.To, func(name string) bool { return isFilled(state, name) }) {
 		refusal.With = append(refusal.With, record.Pair{Field: name, Value: record.Text(b.Reason)})
 	}
 	mutations := []record.Mutation{refusal}

@@ -89,11 +89,11 @@ func starterPack(d *desk.Desk, actor desk.Actor, language string) (*starter, err
 	return s, nil
 }
 
-// ActionStarter is the action of the starter pack's edits, which tells them apart from a person's own work.
-const ActionStarter = "starter"
+// actionStarter is the action of the starter pack's edits, which tells them apart from a person's own work.
+const actionStarter = "starter"
 
 func (s *starter) add(c desk.Creation) (record.ID, error) {
-	c.Action = ActionStarter
+	c.Action = actionStarter
 	draft, id, err := s.desk.DraftOf(s.actor, c)
 	if err != nil {
 		return record.ID{}, err

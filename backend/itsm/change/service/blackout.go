@@ -16,8 +16,8 @@ import (
 	"holdfast/backend/service/approval"
 )
 
-// ActionUnschedule is the action of the system's edit that takes a change off the schedule because a blackout forbids its time.
-const ActionUnschedule = "unschedule"
+// actionUnschedule is the action of the system's edit that takes a change off the schedule because a blackout forbids its time.
+const actionUnschedule = "unschedule"
 
 // refuseBlackout refuses an edit that moves a planned change into a blackout, or approves one that lies in a blackout. It runs on the
 // author's device and on the leader, so it also applies to edits made offline before the blackout was published.
@@ -81,9 +81,9 @@ func movedIntoBlackout(d *desk.Desk, state *record.State, mutations []record.Mut
 	return label, overlap > 0 && overlap >= before
 }
 
-// Unschedule returns the system's edit that sends a scheduled change back to planning because its time lies in a blackout. That happens
+// unschedule returns the system's edit that sends a scheduled change back to planning because its time lies in a blackout. That happens
 // when the blackout is published later, or the change was scheduled offline or imported.
-func Unschedule(d *desk.Desk, state *record.State, now time.Time) (draft record.Draft, due bool) {
+func unschedule(d *desk.Desk, state *record.State, now time.Time) (draft record.Draft, due bool) {
 	if state.Kind != change.Change || state.Archived || state.Text(trait.FieldStatus) != change.Scheduled {
 		return record.Draft{}, false
 	}
@@ -103,10 +103,10 @@ func Unschedule(d *desk.Desk, state *record.State, now time.Time) (draft record.
 	text := "This change was taken off the schedule because it lies in the blackout “" + label + "”. Plan it for another time."
 	note := record.Mutation{
 		Op: record.OpAppend, Record: state.ID, Field: trait.FieldNotes,
-		Item:  uuid.NewSHA1(state.ID, []byte(ActionUnschedule+state.Changed.Edit.String())),
+		Item:  uuid.NewSHA1(state.ID, []byte(actionUnschedule+state.Changed.Edit.String())),
 		Value: record.Named(map[string]record.Value{trait.ItemText: record.Text(text)}),
 	}
-	return record.Draft{Space: state.Space, Action: ActionUnschedule, Mutations: []record.Mutation{step, note}}, true
+	return record.Draft{Space: state.Space, Action: actionUnschedule, Mutations: []record.Mutation{step, note}}, true
 }
 
 // windowsInForce returns the maintenance windows and blackouts of the configuration in force.
@@ -131,7 +131,7 @@ func guardImportedBlackout(c *desk.GuardContext) (*record.Reason, error) {
 
 // unscheduleWhenDue is Unschedule as a timer. It cannot know in advance when a blackout will be published.
 func unscheduleWhenDue(d *desk.Desk, _ record.Reader, state *record.State, now time.Time) (record.Draft, bool, clock.Stamp) {
-	draft, due := Unschedule(d, state, now)
+	draft, due := unschedule(d, state, now)
 	return draft, due, 0
 }
 
@@ -139,6 +139,6 @@ func isUnschedulingObsolete(c *desk.ProposalContext) (bool, error) {
 	if c.State == nil {
 		return true, nil
 	}
-	_, due := Unschedule(c.Desk, c.State, min(c.Edit.Time, c.Received).Time())
+	_, due := unschedule(c.Desk, c.State, min(c.Edit.Time, c.Received).Time())
 	return !due, nil
 }

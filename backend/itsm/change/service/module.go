@@ -30,7 +30,7 @@ func Module() desk.Module {
 		},
 		Fields:  desk.FieldRules{SelfReported: map[string]string{meeting.FieldAttendance: "Members say themselves that they are in a meeting."}},
 		Guards:  []desk.Guard{{Stage: desk.WholeEdit, Check: guardBlackout}, {Stage: desk.ImportUpdate, Check: guardImportedBlackout}},
-		Actions: map[string]desk.SystemAction{ActionUnschedule: {IsObsolete: isUnschedulingObsolete}},
+		Actions: map[string]desk.SystemAction{actionUnschedule: {IsObsolete: isUnschedulingObsolete}},
 		Facts:   map[string]func(*desk.FactContext, *metrics.Fact) error{change.Change: changeFact},
 	}
 }

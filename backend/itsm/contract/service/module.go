@@ -18,7 +18,7 @@ func Module() desk.Module {
 		Rules: map[string]desk.KindRules{contract.Contract: {
 			DerivedDates: contract.Implied,
 			Corrections:  endAfterNotice,
-			Timer:        &desk.Timer{Due: RenewAutomatically},
+			Timer:        &desk.Timer{Due: renewAutomatically},
 			Approval:     desk.ApprovalRules{CostField: contract.FieldYearly},
 		}},
 		Effects: []desk.Effect{{Stage: desk.AfterEdit, Derive: reactivateContracts}},

@@ -14,9 +14,9 @@ import (
 	"holdfast/backend/itsm/contract"
 )
 
-// RenewAutomatically returns the system edit that renews a contract for which nobody gave notice in time. If it is not due yet, next is
+// renewAutomatically returns the system edit that renews a contract for which nobody gave notice in time. If it is not due yet, next is
 // when it will be, or zero.
-func RenewAutomatically(d *desk.Desk, r record.Reader, state *record.State, now time.Time) (draft record.Draft, due bool, next clock.Stamp) {
+func renewAutomatically(d *desk.Desk, r record.Reader, state *record.State, now time.Time) (draft record.Draft, due bool, next clock.Stamp) {
 	if state.Archived {
 		return record.Draft{}, false, 0
 	}
@@ -49,6 +49,6 @@ func hasSuccessor(d *desk.Desk, r record.Reader, state *record.State) bool {
 
 // isRenewalObsolete reports whether a proposed renewal is no longer due, or has already happened.
 func isRenewalObsolete(d *desk.Desk, r record.Reader, state *record.State, e *record.Edit, received clock.Stamp) bool {
-	pending, due, _ := RenewAutomatically(d, r, state, min(e.Time, received).Time())
+	pending, due, _ := renewAutomatically(d, r, state, min(e.Time, received).Time())
 	return !due || !slices.EqualFunc(pending.Mutations, e.Mutations, func(a, b record.Mutation) bool { return a.Field == b.Field && a.Value.Equal(b.Value) })
 }

@@ -13,8 +13,8 @@ import (
 	"holdfast/backend/itsm/monitoring/alert"
 )
 
-// ActionAlert is the action of the system edits that record what monitoring tools report.
-const ActionAlert = "alert"
+// actionAlert is the action of the system edits that record what monitoring tools report.
+const actionAlert = "alert"
 
 // AlertEdits returns the system edits for the signals of one call from an alert source or a check at a site. Each creates, counts or
 // clears one alert, and needs no leader. Creating and counting are separate edits, because if two nodes receive the same signal, only
@@ -100,7 +100,7 @@ func (h *signalRecorder) clearAll(firing []*record.State, at time.Time) {
 }
 
 func (h *signalRecorder) write(to *record.State, m record.Mutation) {
-	h.drafts = append(h.drafts, record.Draft{Space: to.Space, Action: ActionAlert, Mutations: []record.Mutation{m}})
+	h.drafts = append(h.drafts, record.Draft{Space: to.Space, Action: actionAlert, Mutations: []record.Mutation{m}})
 }
 
 func clearMutation(one *record.State, at time.Time) record.Mutation {
@@ -118,7 +118,7 @@ func (h *signalRecorder) createAlert(id record.ID, s *alert.Signal) error {
 		site = h.site
 	}
 	start, end := s.Times(h.now)
-	draft, _, err := h.desk.DraftOf(desk.Actor{Site: site}, desk.Creation{ID: id, Kind: alert.Kind, Action: ActionAlert, Fields: map[string]record.Value{
+	draft, _, err := h.desk.DraftOf(desk.Actor{Site: site}, desk.Creation{ID: id, Kind: alert.Kind, Action: actionAlert, Fields: map[string]record.Value{
 		trait.FieldTitle: record.Text(s.Title), trait.FieldDescription: record.Text(s.Text), trait.FieldStart: record.Instant(clock.At(start)),
 		alert.FieldOrigin: record.Ref(h.origin), alert.FieldHost: record.Text(s.Host), alert.FieldUnlisted: record.Integer(int64(s.Unlisted)),
 		alert.FieldSeries: record.Text(s.SeriesAt(h.origin).String()), alert.FieldGroup: record.Text(site + " " + s.GroupAt(h.origin).String()),

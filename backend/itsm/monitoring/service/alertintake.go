@@ -68,10 +68,10 @@ func RecordSignals(ctx context.Context, env *scheduler.Env, origin *record.State
 // currentMatcher returns a matcher with the committed alert rules and the listed names of assets and services. It rebuilds only what
 // has changed.
 func (in *alertIntake) currentMatcher(env *scheduler.Env) (*alert.Matcher, error) {
-	m, shelf := &in.matcher, env.Desk.AgreedShelf()
+	m, records := &in.matcher, env.Desk.AgreedShelf()
 	if in.hasChanged(env.Tables.For(alert.KindRule)) {
 		m.Rules = nil
-		for _, rule := range shelf.All(alert.KindRule, nil) {
+		for _, rule := range records.All(alert.KindRule, nil) {
 			m.Rules = append(m.Rules, alert.RuleOf(rule))
 		}
 	}
@@ -81,10 +81,10 @@ func (in *alertIntake) currentMatcher(env *scheduler.Env) (*alert.Matcher, error
 	if table := env.Tables.For(catalog.Service); in.hasChanged(table) {
 		m.Services = activeNames(table)
 	}
-	if shelf.Err() != nil {
+	if records.Err() != nil {
 		clear(in.revisions)
 	}
-	return m, shelf.Err()
+	return m, records.Err()
 }
 
 // hasChanged reports whether a list has changed since the last call for it.

@@ -39,21 +39,21 @@ func runChecks(ctx context.Context, env *scheduler.Env) error {
 	runner := scheduler.State[checkRunner](env)
 	runner.mu.Lock()
 	defer runner.mu.Unlock()
-	shelf, site, now := env.Desk.AgreedShelf(), env.Site(), env.Now()
-	checks, before := shelf.All(check.Kind, nil), runner.watches
+	records, site, now := env.Desk.AgreedShelf(), env.Site(), env.Now()
+	checks, before := records.All(check.Kind, nil), runner.watches
 	runner.watches = map[record.ID]*check.Watch{}
-	if len(checks)+len(before) == 0 || !isSiteProber(env, site, shelf) {
-		return shelf.Err()
+	if len(checks)+len(before) == 0 || !isSiteProber(env, site, records) {
+		return records.Err()
 	}
 	var looking sync.WaitGroup
 	turns, errs := make(chan struct{}, maxConcurrentProbes), make([]error, len(checks))
 	for i, state := range checks {
-		if !shelf.IsFor(state, check.FieldSite, site) {
+		if !records.IsFor(state, check.FieldSite, site) {
 			continue
 		}
 		watch := before[state.ID]
 		if watch == nil || watch.Check != check.Of(state) {
-			watch = &check.Watch{Check: check.Of(state), Site: site, History: check.HistoryOf(shelf.One(historyID(env, state.ID, site)))}
+			watch = &check.Watch{Check: check.Of(state), Site: site, History: check.HistoryOf(records.One(historyID(env, state.ID, site)))}
 		}
 		delete(before, state.ID)
 		if runner.watches[state.ID] = watch; watch.Due(now) {
@@ -66,21 +66,21 @@ func runChecks(ctx context.Context, env *scheduler.Env) error {
 	}
 	looking.Wait()
 	for id, watch := range before { // archived or moved to another site since the last run
-		if state := shelf.One(id); state != nil {
+		if state := records.One(id); state != nil {
 			errs = append(errs, RecordSignals(ctx, env, state, site, watch.Ended()))
 		}
 	}
-	return errors.Join(append(errs, shelf.Err())...)
+	return errors.Join(append(errs, records.Err())...)
 }
 
 // isSiteProber reports whether this node has the lowest id among the connected nodes of a site. Only that one runs the site's checks.
-func isSiteProber(env *scheduler.Env, site string, shelf *desk.Shelf) bool {
+func isSiteProber(env *scheduler.Env, site string, records *desk.Shelf) bool {
 	own := env.Device
 	for _, peer := range env.ConnectedNodes() {
 		if bytes.Compare(peer[:], own[:]) > 0 {
 			continue
 		}
-		if cmp.Or(identity.SitesOf(shelf.One(identity.DeviceRecord(peer)))...) == site {
+		if cmp.Or(identity.SitesOf(records.One(identity.DeviceRecord(peer)))...) == site {
 			return false
 		}
 	}

@@ -12,8 +12,8 @@ import (
 	"holdfast/backend/itsm/monitoring/alert"
 )
 
-// ActionCorrelate is the action of the leader's edits that turn alerts into incidents, and update those when the alerts clear.
-const ActionCorrelate = "correlate"
+// actionCorrelate is the action of the leader's edits that turn alerts into incidents, and update those when the alerts clear.
+const actionCorrelate = "correlate"
 
 const (
 	// maxAlertsPerPass keeps each edit small, so that people's edits are decided in between.
@@ -40,8 +40,8 @@ type correlationPass struct {
 	open    []string
 }
 
-// Correlate returns the next system edits about alerts, or none if there is nothing left to do.
-func Correlate(d *desk.Desk, params Correlation) ([]record.Draft, error) {
+// correlateAlerts returns the next system edits about alerts, or none if there is nothing left to do.
+func correlateAlerts(d *desk.Desk, params Correlation) ([]record.Draft, error) {
 	c := &correlationPass{Correlation: params, desk: d, records: d.AgreedShelf(), sites: map[record.Space]*siteIncidents{}}
 	steps := []func() error{c.assignNewAlerts, c.settleClearedAlerts}
 	if params.Sweep {
@@ -73,7 +73,7 @@ func (c *correlationPass) nextAlerts(handling, status string) (found []*record.S
 }
 
 func (c *correlationPass) propose(space record.Space, mutations ...record.Mutation) {
-	c.drafts = append(c.drafts, record.Draft{Space: space, Action: ActionCorrelate, Mutations: mutations})
+	c.drafts = append(c.drafts, record.Draft{Space: space, Action: actionCorrelate, Mutations: mutations})
 }
 
 func setHandling(one *record.State, handling string) record.Mutation {

@@ -15,8 +15,8 @@ func Module() desk.Module {
 		Kinds:     slices.Concat(alert.Kinds(), check.Kinds()),
 		Workflows: alert.Lifecycles(),
 		Actions: map[string]desk.SystemAction{
-			ActionAlert: {IsObsolete: func(c *desk.ProposalContext) (bool, error) { return isAlertEditObsolete(c.State, c.Edit), nil }},
-			ActionCorrelate: {
+			actionAlert: {IsObsolete: func(c *desk.ProposalContext) (bool, error) { return isAlertEditObsolete(c.State, c.Edit), nil }},
+			actionCorrelate: {
 				IsObsolete: func(c *desk.ProposalContext) (bool, error) { return isCorrelationObsolete(c.Reader, c.Edit) },
 				// An incident whose alerts have cleared is resolved at once, even without a service.
 				SkipsWorkflow: true,

@@ -19,8 +19,8 @@ import (
 	"holdfast/backend/service/task"
 )
 
-// MayNeedFulfilment reports whether Fulfil may have work to do for a record that has just changed.
-func MayNeedFulfilment(d *desk.Desk, state *record.State) bool {
+// mayNeedFulfilment reports whether Fulfil may have work to do for a record that has just changed.
+func mayNeedFulfilment(d *desk.Desk, state *record.State) bool {
 	if state.Kind == task.Task {
 		return len(state.Shown(task.FieldFor)) > 0
 	}
@@ -37,7 +37,7 @@ func Fulfil(d *desk.Desk, r record.Reader, state *record.State) (*record.Draft, 
 		}
 		state = of
 	}
-	if state == nil || state.Archived || sitemove.MovedTo(state) != "" || !MayNeedFulfilment(d, state) || state.Kind == task.Task {
+	if state == nil || state.Archived || sitemove.MovedTo(state) != "" || !mayNeedFulfilment(d, state) || state.Kind == task.Task {
 		return nil, nil
 	}
 	machine, hasWorkflow := d.MachineOf(state)

@@ -9,7 +9,7 @@ import (
 // siteMoveJob completes the move of a ticket to another site, together with its tasks and visits.
 func siteMoveJob() desk.Job {
 	concerned := func(_ *desk.Desk, state *record.State) bool {
-		return isPartOfMove(state) || ParentOf(state) != (record.ID{})
+		return isPartOfMove(state) || parentOf(state) != (record.ID{})
 	}
 	return desk.Job{
 		MayHaveWork:  concerned,
@@ -26,7 +26,7 @@ func siteMoveJob() desk.Job {
 // fulfilmentJob creates and advances the tasks of an approved request.
 func fulfilmentJob() desk.Job {
 	return desk.Job{
-		MayHaveWork: MayNeedFulfilment,
+		MayHaveWork: mayNeedFulfilment,
 		Propose: func(c *desk.JobContext) ([]record.Draft, error) {
 			draft, err := Fulfil(c.Desk, c.Reader, c.State)
 			if draft == nil {
@@ -57,7 +57,7 @@ func systemActions() map[string]desk.SystemAction {
 	return map[string]desk.SystemAction{
 		ActionBreach:  breach,
 		ActionRetract: breach,
-		ActionRemind: {IsObsolete: func(c *desk.ProposalContext) (bool, error) {
+		actionRemind: {IsObsolete: func(c *desk.ProposalContext) (bool, error) {
 			return c.State == nil || isReminderObsolete(c.Desk, c.Reader, c.State, c.Edit, c.Received), nil
 		}},
 		desk.ActionFulfil: {IsObsolete: func(c *desk.ProposalContext) (bool, error) {

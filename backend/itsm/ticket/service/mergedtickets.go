@@ -83,3 +83,28 @@ func JoinedByMerge(s *desk.Shelf, target *record.State, person record.ID) bool {
 		slices.ContainsFunc(MergedTickets(s, target), func(merged *record.State) bool { return TakesPart(merged, person) }) &&
 		!s.Desk().IsAgent(person)
 }
+
+// IsParticipant reports whether a person is a ticket's requester or one of its watchers.
+func TakesPart(state *record.State, person record.ID) bool {
+	return person != (record.ID{}) && (state.Ref(trait.FieldCaller) == person || slices.Contains(state.Refs(trait.FieldWatchers), person))
+}
+
+// maxHops limits the merges and moves that are followed.
+const maxHops = 100
+
+// CurrentTicket follows merges and site moves to the ticket in which the work continues. It returns nil for nil.
+func CurrentTicket(s *desk.Shelf, state *record.State) *record.State {
+	for hops := 0; state != nil && hops < maxHops; hops++ {
+		next := s.One(s.Desk().MergedInto(state))
+		if sitemove.MovedTo(state) != "" {
+			var err error
+			_, next, err = sitemove.Landing(s.Reader(), state)
+			s.Fail(err)
+		}
+		if next == nil {
+			break
+		}
+		state = next
+	}
+	return state
+}

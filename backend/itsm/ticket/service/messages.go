@@ -1,20 +1,13 @@
 package service
 
 import (
-	"cmp"
-	"slices"
 	"strings"
-
-	"github.com/google/uuid"
 
 	"holdfast/backend/desk"
 	"holdfast/backend/engine/attachment"
-	"holdfast/backend/engine/identity"
 	"holdfast/backend/engine/record"
-	"holdfast/backend/engine/sitemove"
 	"holdfast/backend/engine/trait"
 	"holdfast/backend/engine/workflow"
-	"holdfast/backend/format/mail"
 	"holdfast/backend/itsm/ticket"
 )
 
@@ -35,31 +28,6 @@ type Message struct {
 	Audience     []record.ID // on a merge target, the tickets whose people may read it; empty means all
 	Mailed       bool
 	Files        []attachment.File
-}
-
-// IsParticipant reports whether a person is a ticket's requester or one of its watchers.
-func TakesPart(state *record.State, person record.ID) bool {
-	return person != (record.ID{}) && (state.Ref(trait.FieldCaller) == person || slices.Contains(state.Refs(trait.FieldWatchers), person))
-}
-
-// maxHops limits the merges and moves that are followed.
-const maxHops = 100
-
-// CurrentTicket follows merges and site moves to the ticket in which the work continues. It returns nil for nil.
-func CurrentTicket(s *desk.Shelf, state *record.State) *record.State {
-	for hops := 0; state != nil && hops < maxHops; hops++ {
-		next := s.One(s.Desk().MergedInto(state))
-		if sitemove.MovedTo(state) != "" {
-			var err error
-			_, next, err = sitemove.Landing(s.Reader(), state)
-			s.Fail(err)
-		}
-		if next == nil {
-			break
-		}
-		state = next
-	}
-	return state
 }
 
 // CreationFromMessage returns the system edit that creates a record from a message, in the name of its sender.
@@ -115,27 +83,4 @@ func (m *Message) Sign(draft record.Draft, on record.ID) record.Draft {
 	}
 	draft.Blobs = attachment.Blobs(draft.Mutations)
 	return draft
-}
-
-// PersonByAddress returns the id of the person with a mail address. If there is none, it also returns the system edit that creates
-// them, without a role.
-func PersonByAddress(d *desk.Desk, book identity.Book, who mail.Address, action string) (record.ID, []record.Draft, error) {
-	if person := book.At(who.Email); person != nil {
-		return person.ID, nil, nil
-	}
-	if who.Email == "" {
-		return record.ID{}, nil, nil
-	}
-	for id := identity.IDByAddress(who.Email); ; id = uuid.NewSHA1(id, nil) { // the first holder of the address may have changed theirs
-		person, err := d.Store().View(id)
-		if err != nil || person != nil && strings.EqualFold(person.Text(identity.FieldEmail), who.Email) {
-			return id, nil, err
-		}
-		if person == nil {
-			drafts, err := d.Keeping(desk.Creation{ID: id, Kind: identity.Person, Action: action, Fields: map[string]record.Value{
-				identity.FieldTitle: record.Text(cmp.Or(who.Name, who.Email)), identity.FieldEmail: record.Text(who.Email), identity.FieldActive: record.Flag(true),
-			}})
-			return id, drafts, err
-		}
-	}
 }

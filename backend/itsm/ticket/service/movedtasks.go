@@ -15,8 +15,8 @@ import (
 	"holdfast/backend/service/task"
 )
 
-// ParentOf returns the record that a task or a visit belongs to, or zero for any other record.
-func ParentOf(state *record.State) record.ID {
+// parentOf returns the record that a task or a visit belongs to, or zero for any other record.
+func parentOf(state *record.State) record.ID {
 	return cmp.Or(state.Shown(task.FieldFor).AsRef(), state.Shown(visit.FieldFor).AsRef())
 }
 

@@ -87,7 +87,7 @@ func MoveEdits(d *desk.Desk, r record.Reader, id record.ID, recoverySettled bool
 	}
 	var drafts []record.Draft
 	from, _ := sitemove.MovedFrom(state)
-	for _, other := range []record.ID{from, ParentOf(state)} {
+	for _, other := range []record.ID{from, parentOf(state)} {
 		if other == (record.ID{}) {
 			continue
 		}

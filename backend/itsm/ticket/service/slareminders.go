@@ -11,8 +11,8 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// ActionRemind is the action of the system edits that record the reminder steps which a ticket's SLA clocks have reached.
-const ActionRemind = "remind"
+// actionRemind is the action of the system edits that record the reminder steps which a ticket's SLA clocks have reached.
+const actionRemind = "remind"
 
 // ReminderEdit returns the system edit that records the reminder steps which a ticket's running SLA clocks have newly reached, or nil.
 // Each is recorded once for each cycle. next is when the next step is due, or zero.
@@ -37,7 +37,7 @@ func ReminderEdit(d *desk.Desk, r record.Reader, state *record.State, now time.T
 	if len(fresh) == 0 {
 		return nil, next
 	}
-	made := desk.SystemDraft(state.Space, ActionRemind, fresh)
+	made := desk.SystemDraft(state.Space, actionRemind, fresh)
 	return &made, next
 }
 

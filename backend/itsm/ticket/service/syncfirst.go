@@ -9,9 +9,10 @@ import (
 )
 
 const (
-	// newestFirst and openFirst are how many tickets a new device of the site shows before the rest has come: those that changed last, then open ones.
+	// newestFirst and openFirst are how many tickets a new device syncs before the rest: the most recently changed ones, then open
+	// ones.
 	newestFirst, openFirst = 50, 600
-	// maxSyncFirstPages bounds how much of the lists is looked through for them, where they hold other sites' tickets too.
+	// maxSyncFirstPages limits how many list pages are searched for them, because the lists also hold other sites' tickets.
 	maxSyncFirstPages = 20
 )
 
@@ -29,7 +30,7 @@ func recentlyChanged(tables *query.Tables, space record.Space, filters map[strin
 			Filters: filters, Order: query.OrderChanged, Descending: true, Offset: page * limit.PageRowsMax, Limit: limit.PageRowsMax,
 		})
 		if err != nil || len(found.Rows) == 0 {
-			return ids // without them people wait for all
+			return ids // without them, people wait for the full sync
 		}
 		for i := range found.Rows {
 			if found.Rows[i].Space == space && len(ids) < most {
