@@ -18,6 +18,7 @@
 package apptest
 
 import (
+	"errors"
 	"log/slog"
 	"net/http"
 	"sync"
@@ -151,13 +152,21 @@ func (a *App) Tables() *query.Tables { return a.Services().Tables }
 // Actor returns the device's user and site.
 func (a *App) Actor() desk.Actor { return a.Services().Actor }
 
-// RunJobs runs the leader's scheduled jobs at the current time of the clock and waits until their edits are committed. It runs them
-// twice in a row, as a tick followed by a change of leader would, so a job that is not idempotent shows up as a duplicate.
-func (a *App) RunJobs(t testing.TB) {
+// RunJobs runs the named jobs, or all of the leader's scheduled jobs if there are no names, at the current time of the clock. It waits until
+// their edits are committed. It runs them twice in a row, as a tick followed by a change of leader would, so a job that is not idempotent
+// shows up as a duplicate.
+func (a *App) RunJobs(t testing.TB, names ...string) {
 	t.Helper()
 	a.Settle(t)
 	for range 2 {
-		if err := a.RunDueJobs(t.Context()); err != nil {
+		var err error
+		if len(names) == 0 {
+			err = a.RunDueJobs(t.Context())
+		}
+		for _, name := range names {
+			err = errors.Join(err, a.RunJob(t.Context(), name))
+		}
+		if err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -72,7 +72,7 @@ func TestStepsOfAServiceLevelAreNotedOnce(t *testing.T) {
 	id := p.ReportIncident(t)
 	assertReminders := func(want int) {
 		t.Helper()
-		p.RunJobs(t)
+		p.RunJobs(t, "sla-reminders")
 		state, err := p.Store().Committed(id)
 		if err != nil || len(state.Fields[ticket.FieldReminders].Items) != want {
 			t.Errorf("%d steps are noted, want %d; %v", len(state.Fields[ticket.FieldReminders].Items), want, err)
