@@ -5,7 +5,7 @@ import { onWindowEvent } from './window';
 /** A source of change events. `onConnection` reports whether events are still arriving. */
 export interface ChangeFeed {
   subscribe(listener: (change: ChangeEvent) => void): () => void;
-  onConnection(listener: (emitConnection: boolean) => void): () => void;
+  onConnection(listener: (connected: boolean) => void): () => void;
 }
 
 /** An event that names nothing means that anything may have changed. */
@@ -44,7 +44,7 @@ export function browserFeed(
   tabs: Tabs | null = browserTabs(),
 ): ChangeFeed {
   const listeners = new Set<(change: ChangeEvent) => void>();
-  const connectionListeners = new Set<(emitConnection: boolean) => void>();
+  const connectionListeners = new Set<(connected: boolean) => void>();
   let stop: (() => void) | null = null;
   const emit = (change: ChangeEvent) => {
     for (const listener of listeners) listener(change);

@@ -12,7 +12,7 @@ class Source extends EventTarget {
 }
 
 /** A browser: its tabs, and the streams that they opened. */
-function browser() {
+function browser({ grantsAfterAbort = false } = {}) {
   const sources: Source[] = [];
   const channels = new Set<{ onmessage: ((event: MessageEvent) => void) | null }>();
   let held: Promise<unknown> = Promise.resolve();
@@ -20,7 +20,7 @@ function browser() {
     locks: {
       request: (_name: string, { signal }: { signal: AbortSignal }, lead: () => Promise<void>) => {
         const mine = held.then(() => {
-          if (signal.aborted) throw new DOMException('left', 'AbortError');
+          if (signal.aborted && !grantsAfterAbort) throw new DOMException('left', 'AbortError');
           return lead();
         });
         held = mine.catch(() => undefined);
@@ -105,6 +105,15 @@ describe('a stream for all tabs', () => {
       ['opened', 'opened', 'later'],
       ['opened', 'opened', 'later'],
     ]);
+  });
+
+  it('releases a lock that is granted after its tab has unsubscribed', async () => {
+    const { sources, openTab } = browser({ grantsAfterAbort: true });
+    openTab().close();
+    const second = openTab();
+    await settled();
+    sources[0]?.onopen?.();
+    expect(second.heard).toEqual(['opened']);
   });
 
   it('passes to another tab when the program refuses it', async () => {

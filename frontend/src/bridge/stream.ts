@@ -98,6 +98,11 @@ export function openSharedStream(open: () => EventSource, handlers: StreamHandle
   };
   const lead = () =>
     new Promise<void>((done) => {
+      // The lock may be granted just after unsubscribing, as when StrictMode mounts twice. Keeping it would block every tab.
+      if (signal.aborted) {
+        done();
+        return;
+      }
       isLeader = true;
       const stop = listen(
         open,
