@@ -24,7 +24,7 @@ type Page struct {
 }
 
 // forBuilders are of no use without the source.
-var forBuilders = []string{"architecture.md", "hacking.md", "scenarios.md", "packages.md", "performance.md"}
+var forBuilders = []string{"architecture.md", "contributing.md", "libraries.md", "scenarios.md", "packages.md", "performance.md"}
 
 var link = regexp.MustCompile(`(!?)\[([^\]]*)\]\(([^):#]*)(?:#[^)]*)?\)`)
 
