@@ -25,10 +25,10 @@ const typesBySetting: Readonly<Record<string, readonly OwnType[]>> = {
 };
 
 export function withType(field: Group, type: OwnType): Group {
-  const kept = Object.fromEntries(
+  const settings = Object.fromEntries(
     Object.entries(field).filter(([name]) => typesBySetting[name] === undefined || typesBySetting[name].includes(type)),
   );
-  return { ...withValue(kept, 'type', type) };
+  return { ...withValue(settings, 'type', type) };
 }
 
 /** Returns a new text field with the given label. Its key starts with a letter, as the configuration requires. */

@@ -13,15 +13,15 @@ const value = {
 };
 
 it.each([
-  ['a new impact means what the last one does', withAdded(value, 'impacts', 'Nobody'), '1 2, 2 3, 2 3'],
-  ['a new urgency too', withAdded(value, 'urgencies', 'Never'), '1 2 2, 2 3 3'],
-  ['a new priority changes nothing yet', withAdded(value, 'priorities', 'Least'), '1 2, 2 3'],
-  ['an impact that goes takes its row', withRemoved(value, 'impacts', 0), '2 3'],
-  ['an urgency its column', withRemoved(value, 'urgencies', 1), '1, 2'],
-  ['a priority that goes leaves its neighbour', withRemoved(value, 'priorities', 1), '1 3, 3 3'],
-  ['the last one too', withRemoved(value, 'priorities', 2), '1 2, 2 2'],
+  ['a new impact copies the last row', withAdded(value, 'impacts', 'Nobody'), '1 2, 2 3, 2 3'],
+  ['a new urgency copies the last column', withAdded(value, 'urgencies', 'Never'), '1 2 2, 2 3 3'],
+  ['a new priority leaves the matrix unchanged', withAdded(value, 'priorities', 'Least'), '1 2, 2 3'],
+  ['removing an impact removes its row', withRemoved(value, 'impacts', 0), '2 3'],
+  ['removing an urgency removes its column', withRemoved(value, 'urgencies', 1), '1, 2'],
+  ['a removed priority is replaced by the next one', withRemoved(value, 'priorities', 1), '1 3, 3 3'],
+  ['a removed last priority is replaced by the previous one', withRemoved(value, 'priorities', 2), '1 2, 2 2'],
   ['an impact moves with its row', withMoved(value, 'impacts', 1, 0), '2 3, 1 2'],
-  ['one cell', withCell(value, 1, 0, '1'), '1 2, 1 3'],
+  ['setting a cell changes only that cell', withCell(value, 1, 0, '1'), '1 2, 1 3'],
 ])('%s', (_, next, matrix) => {
   expect(
     matrixOf(next)

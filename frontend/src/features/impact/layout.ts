@@ -151,31 +151,33 @@ function minimiseCrossings(columns: Vertex[][]): void {
     for (const [i, vertex] of column.entries()) positions.set(vertex, i / column.length);
   };
   columns.forEach(recordPositions);
-  const at = (vertex: Vertex) => positions.get(vertex) ?? 0;
+  const positionOf = (vertex: Vertex) => positions.get(vertex) ?? 0;
   let best = columns.map((column) => [...column]);
-  let fewest = countCrossings(columns, at);
+  let fewest = countCrossings(columns, positionOf);
   for (let sweep = 0; sweep < sweeps && fewest > 0; sweep++) {
     const forward = sweep % 2 === 0;
     for (const column of forward ? columns : [...columns].reverse()) {
       const barycentres = new Map(
         column.map((vertex) => {
           const neighbours = forward ? vertex.before : vertex.after;
-          return [vertex, neighbours.length === 0 ? at(vertex) : mean(neighbours.map(at))];
+          return [vertex, neighbours.length === 0 ? positionOf(vertex) : mean(neighbours.map(positionOf))];
         }),
       );
       column.sort((a, b) => (barycentres.get(a) ?? 0) - (barycentres.get(b) ?? 0));
       recordPositions(column);
     }
-    const crossingCount = countCrossings(columns, at);
+    const crossingCount = countCrossings(columns, positionOf);
     if (crossingCount < fewest) [fewest, best] = [crossingCount, columns.map((column) => [...column])];
   }
   for (const [i, column] of best.entries()) columns[i] = column;
 }
 
-function countCrossings(columns: readonly Vertex[][], at: (vertex: Vertex) => number): number {
+function countCrossings(columns: readonly Vertex[][], positionOf: (vertex: Vertex) => number): number {
   let crossed = 0;
   for (const column of columns) {
-    const segments = column.flatMap((vertex) => vertex.after.map((next) => [at(vertex), at(next)] as const));
+    const segments = column.flatMap((vertex) =>
+      vertex.after.map((next) => [positionOf(vertex), positionOf(next)] as const),
+    );
     for (const [i, [a, b]] of segments.entries())
       for (const [c, d] of segments.slice(i + 1)) if ((a - c) * (b - d) < 0) crossed += 1;
   }

@@ -67,8 +67,8 @@ function truncateGraph(
   boxOf: (id: string) => string,
   edges: readonly ImpactEdge[],
 ): Gathered {
-  const kept = boxes.slice(0, max).map((box) => ({ ...box }));
-  const byId = new Map(kept.map((box) => [box.id, box]));
+  const visible = boxes.slice(0, max).map((box) => ({ ...box }));
+  const byId = new Map(visible.map((box) => [box.id, box]));
   const drawn = new Set<string>();
   const counted = new Set<string>();
   const lines: Gathered['lines'] = [];
@@ -84,5 +84,5 @@ function truncateGraph(
       lines.push({ ...edge, from, to });
     }
   }
-  return { boxes: kept, lines };
+  return { boxes: visible, lines };
 }

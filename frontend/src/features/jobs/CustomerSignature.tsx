@@ -33,12 +33,12 @@ export function SignDialog({ visits, opened, close }: SignDialogProps) {
   );
 }
 
-function SignatureForm({ visits: now, close }: { visits: JobVisits; close: () => void }) {
+function SignatureForm({ visits: liveVisits, close }: { visits: JobVisits; close: () => void }) {
   const t = useText();
   const client = useQueryClient();
   const pad = useRef<Pad>(null);
   // Takes a snapshot, so that a colleague's edit that arrives while the customer reads is not part of what they sign.
-  const [visits] = useState(now);
+  const [visits] = useState(liveVisits);
   const [signer, setSigner] = useState(visits.job.contact?.name ?? '');
   const [busy, setBusy] = useState(false);
   const sign = async () => {

@@ -187,18 +187,18 @@ const measurements: ShownKind = {
   imported: true,
 };
 
-const listed = [reports, improvements, customers, reviews, budgets, expenses, rates, measurements];
+const listedKinds = [reports, improvements, customers, reviews, budgets, expenses, rates, measurements];
 
 export const figure: Feature = {
-  kinds: [targets, ...listed],
+  kinds: [targets, ...listedKinds],
   places: [{ to: '/figures', label: { en: 'Figures', de: 'Kennzahlen' }, icon: IconChartBar, key: 'z' }],
-  innerPlaces: [targets, ...listed].map(({ list, many, icon }) => ({ ...list, label: many, icon })),
+  innerPlaces: [targets, ...listedKinds].map(({ list, many, icon }) => ({ ...list, label: many, icon })),
   screens: [
     { path: '/figures', show: DashboardsScreen },
     { path: explore, show: ExploreScreen },
     { path: '/figures/money', show: MoneyScreen },
     { path: '/figures/portfolio', show: PortfolioScreen },
     ...recordScreens(targets, { list: TargetsScreen }),
-    ...listed.flatMap((kind) => recordScreens(kind)),
+    ...listedKinds.flatMap((kind) => recordScreens(kind)),
   ],
 };

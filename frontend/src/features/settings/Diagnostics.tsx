@@ -9,7 +9,7 @@ import { Section } from '@/ui/page';
 
 const fileName = 'holdfast-diagnostics.txt';
 
-/** Shows the diagnostics, and saves the very text that was read. */
+/** Shows the diagnostics report and saves exactly the text that was shown. */
 export function Diagnostics() {
   const t = useText();
   const { data, mutate, reset, isPending } = useMutation({
@@ -24,8 +24,8 @@ export function Diagnostics() {
       { title: t.help.saveDiagnostics, name: fileName, kind: t.help.diagnostics, extensions: ['txt'] },
       text,
       'text/plain',
-    ).then((where) => {
-      if (where !== null) toast({ tone: 'good', sentence: t.exchange.exported(where) });
+    ).then((savedPath) => {
+      if (savedPath !== null) toast({ tone: 'good', sentence: t.exchange.exported(savedPath) });
     }, toastError);
   };
   return (

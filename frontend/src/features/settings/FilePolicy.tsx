@@ -13,22 +13,22 @@ import { Loaded } from '@/ui/states';
 import { WholeNumberInput } from '@/ui/inputs/NumberInputs';
 import classes from './files.module.css';
 
-const kept = (value: string): FileRetention => (value === 'recent' || value === 'demand' ? value : 'all');
+const parseRetention = (value: string): FileRetention => (value === 'recent' || value === 'demand' ? value : 'all');
 
-/** Which attached files this device keeps. */
+/** Sets which attachments this device stores locally. */
 export function FilePolicy() {
   const t = useText();
   const query = useQuery(queries.filePolicy());
   return (
     <Section title={t.attachments.policy} hint={t.attachments.policyHint}>
       <Loaded query={query} lines={2}>
-        {(policy) => <Choice policy={policy} />}
+        {(policy) => <FilePolicyForm policy={policy} />}
       </Loaded>
     </Section>
   );
 }
 
-function Choice({ policy }: { policy: Policy }) {
+function FilePolicyForm({ policy }: { policy: Policy }) {
   const t = useText();
   const language = useLanguage();
   const client = useQueryClient();
@@ -55,7 +55,7 @@ function Choice({ policy }: { policy: Policy }) {
             aria-label={t.attachments.keep}
             value={policy.keep}
             onChange={(keep) => {
-              save({ keep: kept(keep) });
+              save({ keep: parseRetention(keep) });
             }}
             data={[
               { value: 'all', label: t.attachments.all },

@@ -9,11 +9,11 @@ import { toastError } from '@/state/toasts';
 import { FigureTable } from '@/entities/reports/MetricTable';
 import { Section } from '@/ui/page';
 
-const ways = ['window', 'system', 'mail'] as const;
-const occasions = ['assigned', 'reply', 'mention', 'approval', 'clock', 'shifts'] as const;
+const channels = ['window', 'system', 'mail'] as const;
+const eventTypes = ['assigned', 'reply', 'mention', 'approval', 'clock', 'shifts'] as const;
 
 export function Notifications() {
-  const words = useText().notifications;
+  const messages = useText().notifications;
   const { data } = useQuery(connectionQueries.notifications());
   const [chosen, setChosen] = useState<Wishes>();
   const saving = useMutation({
@@ -22,34 +22,36 @@ export function Notifications() {
     scope: { id: 'wishes' },
   });
   if (data === undefined) return null;
-  const wishes = chosen ?? data.wishes;
-  const off = wishes.off ?? [];
-  const save = (change: Partial<typeof wishes>) => {
-    const next = { ...wishes, ...change, zone: siteZone() };
+  const preferences = chosen ?? data.wishes;
+  const off = preferences.off ?? [];
+  const save = (change: Partial<typeof preferences>) => {
+    const next = { ...preferences, ...change, zone: siteZone() };
     setChosen(next);
     saving.mutate(next);
   };
-  const box = (key: string, label: string) => (
+  const checkbox = (key: string, label: string) => (
     <Checkbox
       key={key}
       size="xs"
       aria-label={label}
       checked={!off.includes(key)}
       onChange={(event) => {
-        save({ off: event.currentTarget.checked ? off.filter((one) => one !== key) : [...off, key] });
+        save({ off: event.currentTarget.checked ? off.filter((offKey) => offKey !== key) : [...off, key] });
       }}
     />
   );
   return (
-    <Section title={words.title} hint={words.hint}>
+    <Section title={messages.title} hint={messages.hint}>
       <FigureTable
-        label={words.occasion}
-        columns={[{ label: words.occasion }, ...ways.map((way) => ({ label: words.ways[way] }))]}
-        rows={occasions.map((one) => ({
-          key: one,
+        label={messages.occasion}
+        columns={[{ label: messages.occasion }, ...channels.map((channel) => ({ label: messages.ways[channel] }))]}
+        rows={eventTypes.map((eventType) => ({
+          key: eventType,
           cells: [
-            words.occasions[one],
-            ...ways.map((way) => box(`${way}:${one}`, `${words.occasions[one]}: ${words.ways[way]}`)),
+            messages.occasions[eventType],
+            ...channels.map((channel) =>
+              checkbox(`${channel}:${eventType}`, `${messages.occasions[eventType]}: ${messages.ways[channel]}`),
+            ),
           ],
         }))}
       />
@@ -58,8 +60,8 @@ export function Notifications() {
           <TextInput
             key={end}
             type="time"
-            label={words[end]}
-            value={wishes[end]}
+            label={messages[end]}
+            value={preferences[end]}
             onChange={(event) => {
               save({ [end]: event.currentTarget.value });
             }}
@@ -67,7 +69,7 @@ export function Notifications() {
         ))}
       </Group>
       <p className="muted">
-        {words.always} {data.email === '' && words.noEmail}
+        {messages.always} {data.email === '' && messages.noEmail}
       </p>
     </Section>
   );

@@ -17,7 +17,7 @@ import { FilePolicy } from './FilePolicy';
 import classes from './settings.module.css';
 import { Notifications } from './Notifications';
 
-/** This device's own settings, the way to the rest, and what this device is. */
+/** Shows this device's settings, links to the site-wide settings, a health check and version information. */
 export function SettingsScreen() {
   const t = useText();
   return (
@@ -25,16 +25,16 @@ export function SettingsScreen() {
       <Appearance />
       <Notifications />
       <FilePolicy />
-      <Nearby />
-      <More />
-      <Health />
+      <NearbyDiscovery />
+      <RelatedLinks />
+      <HealthCheck />
       <Diagnostics />
       <About />
     </Page>
   );
 }
 
-function Line({ label, children }: { label: string; children: ReactNode }) {
+function SettingRow({ label, children }: { label: string; children: ReactNode }) {
   return (
     <div className={classes.line}>
       <span className={classes.label} aria-hidden>
@@ -52,7 +52,7 @@ function Appearance() {
   return (
     <Section title={t.settings.appearance} hint={t.settings.deviceHint}>
       <div className={classes.rows}>
-        <Line label={t.settings.theme}>
+        <SettingRow label={t.settings.theme}>
           <SegmentedControl
             size="xs"
             aria-label={t.settings.theme}
@@ -66,8 +66,8 @@ function Appearance() {
               { value: 'dark', label: t.settings.dark },
             ]}
           />
-        </Line>
-        <Line label={t.settings.density}>
+        </SettingRow>
+        <SettingRow label={t.settings.density}>
           <SegmentedControl
             size="xs"
             aria-label={t.settings.density}
@@ -80,8 +80,8 @@ function Appearance() {
               { value: 'compact', label: t.settings.compact },
             ]}
           />
-        </Line>
-        <Line label={t.settings.language}>
+        </SettingRow>
+        <SettingRow label={t.settings.language}>
           <SegmentedControl
             size="xs"
             aria-label={t.settings.language}
@@ -95,13 +95,13 @@ function Appearance() {
               { value: 'de', label: 'Deutsch' },
             ]}
           />
-        </Line>
+        </SettingRow>
       </div>
     </Section>
   );
 }
 
-function Nearby() {
+function NearbyDiscovery() {
   const t = useText();
   const prefs = usePrefs();
   const save = useSavePrefs();
@@ -118,9 +118,9 @@ function Nearby() {
   );
 }
 
-function More() {
+function RelatedLinks() {
   const t = useText();
-  const places: [to: string, name: string, hint: string][] = [
+  const links: [to: string, name: string, hint: string][] = [
     ['/configuration', t.settings.configuration, t.settings.configurationHint],
     ['/people', t.settings.people, t.settings.peopleHint],
     ['/import', t.settings.exchange, t.settings.exchangeHint],
@@ -130,10 +130,10 @@ function More() {
     activeShortcuts
       .get()
       .flatMap((layer) => layer.current)
-      .find((one) => one.keys === '?')
+      .find((shortcut) => shortcut.keys === '?')
       ?.run();
   };
-  const inside = (name: string, hint: string) => (
+  const linkContent = (name: string, hint: string) => (
     <>
       <span>
         <b>{name}</b>
@@ -145,16 +145,16 @@ function More() {
   return (
     <Section title={t.settings.more}>
       <ul className={classes.links}>
-        {places.map(([to, name, hint]) => (
+        {links.map(([to, name, hint]) => (
           <li key={to}>
             <Link to={to} className={classes.link ?? ''}>
-              {inside(name, hint)}
+              {linkContent(name, hint)}
             </Link>
           </li>
         ))}
         <li>
           <button type="button" className={classes.link} onClick={showShortcuts}>
-            {inside(t.settings.shortcuts, t.settings.shortcutsHint)}
+            {linkContent(t.settings.shortcuts, t.settings.shortcutsHint)}
           </button>
         </li>
       </ul>
@@ -162,11 +162,11 @@ function More() {
   );
 }
 
-function Health() {
+function HealthCheck() {
   const t = useText();
   const check = useMutation({ mutationFn: () => api.doctor() });
   const checks = check.data?.checks ?? [];
-  const bad = checks.filter((one) => !one.ok).length;
+  const failedCount = checks.filter((result) => !result.ok).length;
   return (
     <Section title={t.settings.health} hint={t.settings.checkHint}>
       <Button
@@ -189,16 +189,18 @@ function Health() {
       <div role="status">
         {check.data !== undefined && (
           <>
-            <p className={classes.verdict}>{bad === 0 ? t.settings.allFine : t.settings.someTrouble(bad)}</p>
+            <p className={classes.verdict}>
+              {failedCount === 0 ? t.settings.allFine : t.settings.someTrouble(failedCount)}
+            </p>
             <ul className={classes.checks}>
-              {checks.map((one, i) => (
-                <li key={`${one.name}-${String(i)}`}>
-                  {one.ok ? (
+              {checks.map((result, i) => (
+                <li key={`${result.name}-${String(i)}`}>
+                  {result.ok ? (
                     <Mark tone="good" icon={IconCircleCheck} label={t.settings.fine} />
                   ) : (
                     <Mark tone="bad" icon={IconAlertTriangle} label={t.settings.trouble} />
                   )}{' '}
-                  <span>{t.errors.said(one.name, one.sentence)}</span>
+                  <span>{t.errors.said(result.name, result.sentence)}</span>
                 </li>
               ))}
             </ul>

@@ -15,17 +15,17 @@ import classes from './setup.module.css';
 import { StepProblem, useStep } from './steps';
 import { tourStep } from '@/state/tour';
 
-type Way = 'choose' | 'start' | 'join';
+type SetupMode = 'choose' | 'start' | 'join';
 
 interface FirstRunProps {
   setup: Setup;
   onReady: (setup: Setup) => void;
 }
 
-/** The first screen of a device without a site. */
+/** The welcome screen of a device that has no site yet. The user starts a site or joins one. */
 export function FirstRun({ setup, onReady }: FirstRunProps) {
   const t = useText();
-  const [way, setWay] = useState<Way>('choose');
+  const [mode, setMode] = useState<SetupMode>('choose');
   useEffect(() => {
     setWindowTitle(`${t.setup.welcome} · Holdfast`);
   }, [t]);
@@ -40,21 +40,21 @@ export function FirstRun({ setup, onReady }: FirstRunProps) {
           </p>
         )}
         <p className={classes.intro}>{t.setup.intro}</p>
-        {way === 'choose' && <Choose onChoose={setWay} />}
-        {way === 'start' && (
+        {mode === 'choose' && <ModeChooser onChoose={setMode} />}
+        {mode === 'start' && (
           <StartForm
             detectedZone={detectedZone(setup)}
             onReady={onReady}
             back={() => {
-              setWay('choose');
+              setMode('choose');
             }}
           />
         )}
-        {way === 'join' && (
+        {mode === 'join' && (
           <JoinForm
             onReady={onReady}
             back={() => {
-              setWay('choose');
+              setMode('choose');
             }}
           />
         )}
@@ -67,14 +67,14 @@ export function FirstRun({ setup, onReady }: FirstRunProps) {
   );
 }
 
-/** The zone of the computer. UTC there mostly means a server or container, and then the browser knows better where people are. */
+/** Returns the computer's time zone. UTC usually indicates a server or container, so the browser's zone is used instead. */
 const detectedZone = ({ zone = 'UTC' }: Setup): string => (zone === 'UTC' ? browserZone() : zone);
 
-function Choose({ onChoose }: { onChoose: (way: Way) => void }) {
+function ModeChooser({ onChoose }: { onChoose: (mode: SetupMode) => void }) {
   const t = useText();
   return (
     <div className={classes.ways} role="group" aria-label={t.setup.choose}>
-      <WayButton
+      <ModeButton
         icon={IconBuilding}
         title={t.setup.startTitle}
         hint={t.setup.startHint}
@@ -83,7 +83,7 @@ function Choose({ onChoose }: { onChoose: (way: Way) => void }) {
         }}
         first
       />
-      <WayButton
+      <ModeButton
         icon={IconTicket}
         title={t.setup.joinTitle}
         hint={t.setup.joinHint}
@@ -95,7 +95,7 @@ function Choose({ onChoose }: { onChoose: (way: Way) => void }) {
   );
 }
 
-function WayButton({
+function ModeButton({
   icon: Picture,
   title,
   hint,
@@ -123,7 +123,7 @@ interface StartDraft {
   name: string;
   code: string;
   person: string;
-  /** left out until the person chooses another zone than the detected one */
+  /** Unset until the user chooses a zone other than the detected one. */
   zone?: string;
   starter: boolean;
   sample: boolean;
@@ -148,39 +148,45 @@ interface FormProps {
   back: () => void;
 }
 
-/** About what 120 people bring in three years. */
+/** Roughly the number of tickets that 120 people raise in three years. */
 const sampleTickets = 3000;
 
 function StartForm({ onReady, back, detectedZone }: FormProps & { detectedZone: string }) {
   const t = useText();
   const language = useLanguage();
-  const [form, setForm, drop] = useDraft<StartDraft>(
+  const [form, setForm, discardDraft] = useDraft<StartDraft>(
     'setup-start',
     { name: '', code: '', person: '', starter: true, sample: false, encrypt: false },
     isStartDraft,
   );
-  const [tried, setTried] = useState(false);
+  const [submitted, setSubmitted] = useState(false);
   const { busy, problem, run } = useStep((setup) => {
-    drop();
+    discardDraft();
     if (form.sample) tourStep.set(0);
     onReady(setup);
   });
   const lock = useLock(form.encrypt, problem);
   const zone = form.zone ?? detectedZone;
-  const blank = (text: string) => (tried && text.trim() === '' ? t.setup.nameMissing : undefined);
+  const requiredError = (text: string) => (submitted && text.trim() === '' ? t.setup.nameMissing : undefined);
   const submit = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
-    setTried(true);
-    const fits = lock.check();
-    const unchosen = fieldLeftOpen();
-    unchosen?.focus();
-    if (!fits || unchosen !== null || form.name.trim() === '' || form.person.trim() === '' || !siteCode.test(form.code))
+    setSubmitted(true);
+    const passphraseOk = lock.check();
+    const inputToFocus = fieldLeftOpen();
+    inputToFocus?.focus();
+    if (
+      !passphraseOk ||
+      inputToFocus !== null ||
+      form.name.trim() === '' ||
+      form.person.trim() === '' ||
+      !siteCode.test(form.code)
+    )
       return;
-    const past = form.sample ? { tickets: sampleTickets } : {};
+    const sampleOptions = form.sample ? { tickets: sampleTickets } : {};
     run(() =>
       api.startSite({
         ...form,
-        ...past,
+        ...sampleOptions,
         ...lock.given,
         name: form.name.trim(),
         person: form.person.trim(),
@@ -201,7 +207,7 @@ function StartForm({ onReady, back, detectedZone }: FormProps & { detectedZone: 
           const name = e.currentTarget.value;
           setForm({ ...form, name, code: followingCode(form.code, form.name, name) });
         }}
-        error={blank(form.name)}
+        error={requiredError(form.name)}
         autoFocus
         required
         withAsterisk={false}
@@ -219,7 +225,7 @@ function StartForm({ onReady, back, detectedZone }: FormProps & { detectedZone: 
         onChange={(e) => {
           setForm({ ...form, code: e.currentTarget.value.toUpperCase() });
         }}
-        error={tried && !siteCode.test(form.code) ? t.setup.siteCodeBad : undefined}
+        error={submitted && !siteCode.test(form.code) ? t.setup.siteCodeBad : undefined}
       />
       <TextInput
         size="sm"
@@ -229,7 +235,7 @@ function StartForm({ onReady, back, detectedZone }: FormProps & { detectedZone: 
         onChange={(e) => {
           setForm({ ...form, person: e.currentTarget.value });
         }}
-        error={blank(form.person)}
+        error={requiredError(form.person)}
         autoComplete="name"
         required
         withAsterisk={false}
@@ -313,21 +319,21 @@ function isJoinDraft(value: unknown): value is JoinDraft {
 
 function JoinForm({ onReady, back }: FormProps) {
   const t = useText();
-  const [form, setForm, drop] = useDraft<JoinDraft>(
+  const [form, setForm, discardDraft] = useDraft<JoinDraft>(
     'setup-join',
     { invite: '', person: '', device: '', encrypt: false },
     isJoinDraft,
   );
-  const [tried, setTried] = useState(false);
+  const [submitted, setSubmitted] = useState(false);
   const [someoneNew, setSomeoneNew] = useState(false);
   const { busy, problem, run, forget } = useStep((setup) => {
-    drop();
+    discardDraft();
     onReady(setup);
   });
   const lock = useLock(form.encrypt, problem);
   const submit = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
-    setTried(true);
+    setSubmitted(true);
     const [invite, person, device] = [form.invite.trim(), form.person.trim(), form.device.trim()];
     if (!lock.check() || invite === '') return;
     run(() =>
@@ -357,9 +363,9 @@ function JoinForm({ onReady, back }: FormProps) {
         styles={{ input: { fontFamily: 'var(--hf-code)' } }}
         onChange={(e) => {
           setForm({ ...form, invite: e.currentTarget.value });
-          forget(); // it was about the one before
+          forget(); // The error referred to the previous invite.
         }}
-        error={tried && form.invite.trim() === '' ? t.setup.inviteMissing : undefined}
+        error={submitted && form.invite.trim() === '' ? t.setup.inviteMissing : undefined}
         required
         withAsterisk={false}
       />

@@ -3,14 +3,14 @@ import { useState } from 'react';
 import { useText } from '@/state/language';
 import type { Problem } from './steps';
 
-/** The program takes none that is shorter. */
-const lettersMin = 12;
+/** The backend rejects shorter passphrases. */
+const minPassphraseLength = 12;
 
-/** A passphrase that is typed twice, so that no mistyped one locks the data. It lives on this page only: no draft keeps it. */
+/** A passphrase that is typed twice, so that a typo cannot lock the data. It is held in memory only, never in a draft. */
 export interface NewPassphrase {
   first: string;
   again: string;
-  /** it may be handed in */
+  /** Whether it is long enough and both entries match. */
   fits: boolean;
   setFirst: (text: string) => void;
   setAgain: (text: string) => void;
@@ -19,10 +19,10 @@ export interface NewPassphrase {
 export function useNewPassphrase(): NewPassphrase {
   const [first, setFirst] = useState('');
   const [again, setAgain] = useState('');
-  return { first, again, fits: [...first].length >= lettersMin && first === again, setFirst, setAgain };
+  return { first, again, fits: [...first].length >= minPassphraseLength && first === again, setFirst, setAgain };
 }
 
-/** Both fields; what is wrong with them is said once `tried`. */
+/** The passphrase input and its confirmation. Validation errors are shown once `tried` is true. */
 export function PassphraseFields({
   passphrase,
   label,
@@ -37,7 +37,7 @@ export function PassphraseFields({
   autoFocus?: boolean;
 }) {
   const t = useText();
-  const short = [...passphrase.first].length < lettersMin;
+  const short = [...passphrase.first].length < minPassphraseLength;
   return (
     <>
       <PasswordInput
@@ -48,7 +48,7 @@ export function PassphraseFields({
         onChange={(e) => {
           passphrase.setFirst(e.currentTarget.value);
         }}
-        error={tried && short ? t.setup.passphraseShort(lettersMin) : undefined}
+        error={tried && short ? t.setup.passphraseShort(minPassphraseLength) : undefined}
         autoComplete="new-password"
         autoFocus={autoFocus}
       />
@@ -66,15 +66,15 @@ export function PassphraseFields({
   );
 }
 
-/** What opens encrypted data from day to day: the keyring, or a passphrase where there is none or somebody prefers it. */
+/** How encrypted data is normally unlocked: by the keyring, or by a passphrase if there is no keyring or the user prefers one. */
 export interface Lock {
   passphrase: NewPassphrase;
   own: boolean;
   setOwn: (own: boolean) => void;
-  /** whether nothing is missing; from then on what is wrong is said */
+  /** Reports whether the input is complete, and turns on validation messages. */
   check: () => boolean;
   tried: boolean;
-  /** for the program */
+  /** The fields to send to the backend. */
   given: { passphrase?: string };
 }
 
@@ -82,27 +82,27 @@ export function useLock(encrypt: boolean, problem: Problem | null): Lock {
   const passphrase = useNewPassphrase();
   const [own, setOwn] = useState(false);
   const [tried, setTried] = useState(false);
-  const [answered, setAnswered] = useState(problem);
-  // Without a keyring there is one way left.
-  if (problem !== answered) {
-    setAnswered(problem);
+  const [handledProblem, setHandledProblem] = useState(problem);
+  // Without a keyring, a passphrase is the only option.
+  if (problem !== handledProblem) {
+    setHandledProblem(problem);
     if (problem?.code === 'keyring_missing') setOwn(true);
   }
-  const asked = encrypt && own;
+  const needsPassphrase = encrypt && own;
   return {
     passphrase,
     own,
     setOwn,
     check: () => {
-      setTried(asked);
-      return !asked || passphrase.fits;
+      setTried(needsPassphrase);
+      return !needsPassphrase || passphrase.fits;
     },
     tried,
-    given: asked ? { passphrase: passphrase.first } : {},
+    given: needsPassphrase ? { passphrase: passphrase.first } : {},
   };
 }
 
-/** Whether the data is encrypted, and with what it opens. */
+/** Lets the user choose whether the data is encrypted and how it is unlocked. */
 export function Encryption({
   encrypt,
   setEncrypt,
@@ -137,7 +137,7 @@ export function Encryption({
         <PassphraseFields
           passphrase={lock.passphrase}
           label={t.setup.passphrase}
-          hint={t.setup.passphraseHint(lettersMin)}
+          hint={t.setup.passphraseHint(minPassphraseLength)}
           tried={lock.tried}
           autoFocus
         />

@@ -10,11 +10,14 @@ import { Secret } from '@/ui/Secret';
 import { ErrorState } from '@/ui/states';
 import classes from './setup.module.css';
 
-/** What was made to be written down. The program keeps it until it is said to be, so this screen comes back after a reload; nothing else goes on before. */
+/**
+ * Shows the recovery secrets that the user must write down. The backend keeps them until the user confirms, so this screen returns after a
+ * reload and blocks the rest of the application until then.
+ */
 export function WriteDown({ onReady }: { onReady: () => void }) {
   const { data, error, refetch } = useQuery(queries.secrets());
   const [busy, setBusy] = useState(false);
-  const written = () => {
+  const confirmSaved = () => {
     if (busy) return;
     setBusy(true);
     api
@@ -27,7 +30,7 @@ export function WriteDown({ onReady }: { onReady: () => void }) {
   return (
     <main className={classes.screen}>
       {data !== undefined && (
-        <Secrets code={data.recoveryCode ?? ''} siteKey={data.recoveryKey ?? ''} go={written} busy={busy} />
+        <Secrets code={data.recoveryCode ?? ''} siteKey={data.recoveryKey ?? ''} go={confirmSaved} busy={busy} />
       )}
       {data === undefined && error !== null && <ErrorState error={error} retry={() => void refetch()} />}
     </main>
@@ -35,9 +38,9 @@ export function WriteDown({ onReady }: { onReady: () => void }) {
 }
 
 interface SecretsProps {
-  /** opens the encrypted folder; empty: there is none */
+  /** The recovery code that unlocks the encrypted data folder. Empty if there is none. */
   code: string;
-  /** brings the site back when its nodes are lost; empty: there is none */
+  /** The recovery key that restores the site if its nodes are lost. Empty if there is none. */
   siteKey: string;
   go: () => void;
   busy: boolean;
@@ -63,8 +66,10 @@ function Secrets({ code, siteKey, go, busy }: SecretsProps) {
         {heading}
       </h1>
       <form className={classes.form} onSubmit={submit} aria-label={heading}>
-        {siteKey !== '' && <One name={t.care.key} why={t.care.keyWhy} value={siteKey} heading={both} />}
-        {code !== '' && <One name={t.setup.recoveryCode} why={t.setup.recoveryWhy} value={code} heading={both} />}
+        {siteKey !== '' && <SecretBlock name={t.care.key} why={t.care.keyWhy} value={siteKey} heading={both} />}
+        {code !== '' && (
+          <SecretBlock name={t.setup.recoveryCode} why={t.setup.recoveryWhy} value={code} heading={both} />
+        )}
         <p className="muted">{both ? t.setup.secretsKeep : code === '' ? t.care.keyKeep : t.setup.recoveryKeep}</p>
         <Checkbox
           label={both ? t.setup.secretsWritten : t.setup.recoveryWritten}
@@ -83,7 +88,7 @@ function Secrets({ code, siteKey, go, busy }: SecretsProps) {
   );
 }
 
-function One({ name, why, value, heading }: { name: string; why: string; value: string; heading: boolean }) {
+function SecretBlock({ name, why, value, heading }: { name: string; why: string; value: string; heading: boolean }) {
   return (
     <div>
       {heading && <h2 className={classes.secretName}>{name}</h2>}

@@ -14,14 +14,14 @@ interface UnlockProps {
   onReady: (setup: Setup) => void;
 }
 
-/** The first screen of a device whose data is encrypted and does not open by itself. */
+/** The first screen of a device whose encrypted data cannot be unlocked automatically. */
 export function Unlock({ setup, onReady }: UnlockProps) {
   const t = useText();
   const [byCode, setByCode] = useState(setup.locked === 'keyring_changed');
   useEffect(() => {
     setWindowTitle(`${t.unlock.title} · Holdfast`);
   }, [t]);
-  const other = () => {
+  const toggleMethod = () => {
     setByCode(!byCode);
   };
   return (
@@ -31,9 +31,9 @@ export function Unlock({ setup, onReady }: UnlockProps) {
         <h1>{t.unlock.title}</h1>
         <p className={classes.intro}>{t.unlock.why[setup.locked ?? 'passphrase_missing']}</p>
         {byCode ? (
-          <ByCode onReady={onReady} other={other} />
+          <RecoveryCodeUnlock onReady={onReady} other={toggleMethod} />
         ) : (
-          <ByDay onReady={onReady} other={other} keyring={setup.locked === 'keyring_missing'} />
+          <PassphraseUnlock onReady={onReady} other={toggleMethod} keyring={setup.locked === 'keyring_missing'} />
         )}
         <footer className={classes.footer}>
           <span>{t.setup.folder(setup.dataFolder)}</span>
@@ -44,13 +44,13 @@ export function Unlock({ setup, onReady }: UnlockProps) {
   );
 }
 
-interface WayProps {
+interface UnlockFormProps {
   onReady: (setup: Setup) => void;
   other: () => void;
 }
 
-/** With the passphrase; a keyring is only asked once more. */
-function ByDay({ onReady, other, keyring }: WayProps & { keyring: boolean }) {
+/** Unlocks with the passphrase, or tries the keyring again. */
+function PassphraseUnlock({ onReady, other, keyring }: UnlockFormProps & { keyring: boolean }) {
   const t = useText();
   const [passphrase, setPassphrase] = useState('');
   const { busy, problem, run, forget } = useStep(onReady);
@@ -89,19 +89,21 @@ function ByDay({ onReady, other, keyring }: WayProps & { keyring: boolean }) {
   );
 }
 
-/** With the recovery code, and a new passphrase where somebody wants one. */
-function ByCode({ onReady, other }: WayProps) {
+/** Unlocks with the recovery code and optionally sets a new passphrase. */
+function RecoveryCodeUnlock({ onReady, other }: UnlockFormProps) {
   const t = useText();
   const [code, setCode] = useState('');
-  const [tried, setTried] = useState(false);
+  const [submitted, setSubmitted] = useState(false);
   const passphrase = useNewPassphrase();
-  const renews = passphrase.first !== '' || passphrase.again !== '';
+  const setsNewPassphrase = passphrase.first !== '' || passphrase.again !== '';
   const { busy, problem, run, forget } = useStep(onReady);
   const submit = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
-    setTried(true);
-    if (code.trim() === '' || (renews && !passphrase.fits)) return;
-    run(() => api.unlock({ recoveryCode: code.trim(), ...(renews ? { passphrase: passphrase.first } : {}) }));
+    setSubmitted(true);
+    if (code.trim() === '' || (setsNewPassphrase && !passphrase.fits)) return;
+    run(() =>
+      api.unlock({ recoveryCode: code.trim(), ...(setsNewPassphrase ? { passphrase: passphrase.first } : {}) }),
+    );
   };
   return (
     <form className={classes.form} onSubmit={submit} aria-label={t.unlock.title}>
@@ -114,7 +116,7 @@ function ByCode({ onReady, other }: WayProps) {
           setCode(e.currentTarget.value);
           forget();
         }}
-        error={tried && code.trim() === '' ? t.setup.nameMissing : undefined}
+        error={submitted && code.trim() === '' ? t.setup.nameMissing : undefined}
         spellCheck={false}
         autoComplete="off"
         styles={{ input: { fontFamily: 'var(--hf-code)' } }}
@@ -124,7 +126,7 @@ function ByCode({ onReady, other }: WayProps) {
         passphrase={passphrase}
         label={t.unlock.newPassphrase}
         hint={t.unlock.newPassphraseHint}
-        tried={tried && renews}
+        tried={submitted && setsNewPassphrase}
       />
       <StepProblem problem={problem} />
       <div className={classes.actions}>

@@ -14,7 +14,7 @@ afterEach(() => {
 
 describe('the first run', () => {
   it('starts a site by keyboard', async () => {
-    const asked = program({ 'POST /setup/site': { ...setup, ready: true, unwritten: true } });
+    const requests = program({ 'POST /setup/site': { ...setup, ready: true, unwritten: true } });
     const ready = vi.fn();
     await show(<FirstRun setup={{ ...setup, zone: 'Europe/Paris' }} onReady={ready} />);
     expect(screen.getByRole('button', { name: /^Start a new site/ })).toHaveFocus();
@@ -25,7 +25,7 @@ describe('the first run', () => {
     await waitFor(() => {
       expect(ready).toHaveBeenCalledOnce();
     });
-    expect(asked[0]?.body).toEqual({
+    expect(requests[0]?.body).toEqual({
       name: 'Lyon',
       code: 'LYO',
       person: 'Ana',
@@ -38,7 +38,7 @@ describe('the first run', () => {
   });
 
   it('shows the detected time zone and lets the person choose another one', async () => {
-    const asked = program({ 'POST /setup/site': { ...setup, ready: true } });
+    const requests = program({ 'POST /setup/site': { ...setup, ready: true } });
     await show(<FirstRun setup={{ ...setup, zone: 'America/New_York' }} onReady={() => {}} />);
     await userEvent.click(screen.getByRole('button', { name: /^Start a new site/ }));
     await userEvent.type(screen.getByRole('textbox', { name: 'Site name' }), 'Auckland');
@@ -46,15 +46,15 @@ describe('the first run', () => {
     expect(zone).toHaveValue('America/New York');
     await userEvent.clear(zone);
     await userEvent.type(zone, 'Auckland{Enter}');
-    expect(asked).toEqual([]);
+    expect(requests).toEqual([]);
     await userEvent.type(screen.getByRole('textbox', { name: 'Your name' }), 'Ana{Enter}');
     await waitFor(() => {
-      expect(asked[0]?.body).toMatchObject({ zone: 'Pacific/Auckland' });
+      expect(requests[0]?.body).toMatchObject({ zone: 'Pacific/Auckland' });
     });
   });
 
-  it('begins a site in the language of the window', async () => {
-    const asked = program({ 'POST /setup/site': { ...setup, ready: true } });
+  it('starts a site in the interface language', async () => {
+    const requests = program({ 'POST /setup/site': { ...setup, ready: true } });
     await show(<FirstRun setup={setup} onReady={() => {}} />, { language: 'de' });
     await userEvent.click(screen.getByRole('button', { name: /^Neuen Standort beginnen/ }));
     await userEvent.type(screen.getByRole('textbox', { name: 'Name des Standorts' }), 'Köln');
@@ -63,21 +63,21 @@ describe('the first run', () => {
     await userEvent.type(code, 'cgn');
     await userEvent.type(screen.getByRole('textbox', { name: 'Ihr Name' }), 'Ana{Enter}');
     await waitFor(() => {
-      expect(asked[0]?.body).toMatchObject({ language: 'de', code: 'CGN' });
+      expect(requests[0]?.body).toMatchObject({ language: 'de', code: 'CGN' });
     });
   });
 
-  it('names what is missing before it asks the program', async () => {
-    const asked = program({});
+  it('reports missing fields without calling the backend', async () => {
+    const requests = program({});
     await show(<FirstRun setup={setup} onReady={() => {}} />);
     await userEvent.click(screen.getByRole('button', { name: /^Start a new site/ }));
     await userEvent.click(screen.getByRole('button', { name: 'Start the site' }));
     expect(screen.getAllByText('Please fill this in.')).toHaveLength(2);
     expect(screen.getByText('Use 2 to 6 letters or digits, beginning with a letter.')).toBeVisible();
-    expect(asked).toEqual([]);
+    expect(requests).toEqual([]);
   });
 
-  it('says what is wrong with an invite, and keeps it', async () => {
+  it("shows an invite's error and keeps the invite text", async () => {
     program({
       'POST /setup/join': () => problem(410, 'invite_expired', 'This invite expired yesterday. Ask for a new one.'),
     });
@@ -91,7 +91,7 @@ describe('the first run', () => {
     expect(screen.getByRole('textbox', { name: 'Invite' })).toHaveValue('holdfast-1');
   });
 
-  it('stays with the form when this computer cannot encrypt', async () => {
+  it('keeps the form open when this computer cannot encrypt', async () => {
     program({ 'POST /setup/join': () => problem(422, 'keyring_missing', 'This computer has no keyring.') });
     await show(<FirstRun setup={setup} onReady={() => {}} />);
     await userEvent.click(screen.getByRole('button', { name: /^Join with an invite/ }));
@@ -104,8 +104,8 @@ describe('the first run', () => {
 });
 
 describe('a passphrase for encrypted data', () => {
-  it('is asked for twice where the computer has no keyring, and kept in no draft', async () => {
-    const asked = program({
+  it('must be entered twice if there is no keyring, and is never saved in a draft', async () => {
+    const requests = program({
       'POST /setup/join': ({ body }: { body: unknown }) =>
         typeof body === 'object' && body !== null && 'passphrase' in body
           ? { ...setup, ready: true }
@@ -125,14 +125,14 @@ describe('a passphrase for encrypted data', () => {
     await waitFor(() => {
       expect(ready).toHaveBeenCalledOnce();
     });
-    const joined = asked.filter((one) => one.path === '/setup/join');
+    const joined = requests.filter((request) => request.path === '/setup/join');
     expect(joined).toHaveLength(2);
     expect(joined[1]?.body).toMatchObject({ encrypt: true, passphrase: 'a horse, correctly' });
-    expect(JSON.stringify(asked.filter((one) => one.path === '/drafts'))).not.toContain('horse');
+    expect(JSON.stringify(requests.filter((request) => request.path === '/drafts'))).not.toContain('horse');
   });
 
-  it('opens the data at the next start, and a wrong one is told there', async () => {
-    const asked = program({
+  it('unlocks the data at the next start, and a wrong one is reported', async () => {
+    const requests = program({
       'POST /setup/unlock': ({ body }: { body: unknown }) =>
         JSON.stringify(body).includes('a horse, correctly')
           ? { ...setup, ready: true }
@@ -149,23 +149,23 @@ describe('a passphrase for encrypted data', () => {
     await waitFor(() => {
       expect(ready).toHaveBeenCalledOnce();
     });
-    expect(asked.at(-1)?.body).toEqual({ passphrase: 'a horse, correctly' });
+    expect(requests.at(-1)?.body).toEqual({ passphrase: 'a horse, correctly' });
   });
 
-  it('can be replaced by whoever has the recovery code', async () => {
-    const asked = program({ 'POST /setup/unlock': { ...setup, ready: true } });
+  it('can be replaced using the recovery code', async () => {
+    const requests = program({ 'POST /setup/unlock': { ...setup, ready: true } });
     await show(<Unlock setup={{ ...setup, locked: 'passphrase_missing' }} onReady={() => {}} />);
     await userEvent.click(screen.getByRole('button', { name: 'Use the recovery code' }));
     await userEvent.keyboard('AAAA-BBBB');
     await userEvent.type(screen.getByLabelText('New passphrase'), 'a mule, correctly');
     await userEvent.type(screen.getByLabelText('The same passphrase once more'), 'a mule, correctly{Enter}');
     await waitFor(() => {
-      expect(asked.at(-1)?.body).toEqual({ recoveryCode: 'AAAA-BBBB', passphrase: 'a mule, correctly' });
+      expect(requests.at(-1)?.body).toEqual({ recoveryCode: 'AAAA-BBBB', passphrase: 'a mule, correctly' });
     });
   });
 });
 
-it('forgets what was wrong with one invite when another one is pasted', async () => {
+it("clears an invite's error when another invite is pasted", async () => {
   program({ 'POST /setup/join': () => problem(409, 'person_known', 'Did you mean Mei Lin?') });
   await show(<FirstRun setup={setup} onReady={() => {}} />);
   await userEvent.click(screen.getByRole('button', { name: /^Join with an invite/ }));
@@ -178,9 +178,9 @@ it('forgets what was wrong with one invite when another one is pasted', async ()
   expect(screen.queryByRole('alert')).toBeNull();
 });
 
-describe('what is to be written down', () => {
-  it('is shown until somebody says that it is, and forgotten then', async () => {
-    const asked = program({
+describe('the recovery secrets', () => {
+  it('are shown until the user confirms having written them down', async () => {
+    const requests = program({
       'GET /setup/secrets': { recoveryKey: 'HK1-AAAA' },
       'POST /setup/secrets/written': {},
     });
@@ -192,16 +192,16 @@ describe('what is to be written down', () => {
     await userEvent.tab();
     await userEvent.tab();
     await userEvent.keyboard(' ');
-    expect(asked.map((one) => one.path)).toEqual(['/setup/secrets']);
+    expect(requests.map((request) => request.path)).toEqual(['/setup/secrets']);
     await userEvent.tab();
     await userEvent.keyboard('{Enter}');
     await waitFor(() => {
       expect(ready).toHaveBeenCalledOnce();
     });
-    expect(asked.at(-1)?.path).toBe('/setup/secrets/written');
+    expect(requests.at(-1)?.path).toBe('/setup/secrets/written');
   });
 
-  it('names both where the folder is encrypted too', async () => {
+  it('include the recovery code if the data folder is encrypted', async () => {
     program({ 'GET /setup/secrets': { recoveryKey: 'HK1-AAAA', recoveryCode: 'CCCC-DDDD' } });
     await show(<WriteDown onReady={() => {}} />);
     expect(await screen.findByRole('heading', { name: 'Write down two things' })).toBeVisible();

@@ -9,12 +9,12 @@ export interface Problem {
   code: string;
 }
 
-/** Runs a step of the first run: busy while it lasts, with what went wrong in words. */
+/** Runs a setup request and tracks whether it is in progress and how it failed. */
 export function useStep(onReady: (setup: Setup) => void): {
   busy: boolean;
   problem: Problem | null;
   run: (step: () => Promise<Setup>) => void;
-  /** what was wrong is about to be put right */
+  /** Clears the error, for when the user starts to correct the input. */
   forget: () => void;
 } {
   const [busy, setBusy] = useState(false);
@@ -37,7 +37,7 @@ export function useStep(onReady: (setup: Setup) => void): {
   return { busy, problem, run, forget };
 }
 
-/** What went wrong; `instead` says it where the program speaks to people at a command line. */
+/** Shows a setup error. `instead` replaces, by error code, backend messages that are written for the command line. */
 export function StepProblem({
   problem,
   instead = {},
@@ -48,10 +48,10 @@ export function StepProblem({
   const t = useText();
   if (problem === null) return null;
   const fallback = problem.code === 'unreachable' ? t.errors.unreachable : t.errors.unknown;
-  const said = problem.sentence === '' ? fallback : t.errors.said(problem.code, problem.sentence);
+  const message = problem.sentence === '' ? fallback : t.errors.said(problem.code, problem.sentence);
   return (
     <div role="alert" className={classes.problem}>
-      {instead[problem.code] ?? said} <span className={classes.code}>{t.errors.code(problem.code)}</span>
+      {instead[problem.code] ?? message} <span className={classes.code}>{t.errors.code(problem.code)}</span>
     </div>
   );
 }

@@ -6,17 +6,17 @@ import { toast } from '@/state/toasts';
 import { codesIn } from './labelReader';
 import classes from './stock.module.css';
 
-const lookMs = 200;
-/** A label stays in front of the camera for a while: it counts once. */
-const sameMs = 3000;
+const scanIntervalMs = 200;
+/** A label stays in view for a while, so repeated reads within this time count once. */
+const duplicateWindowMs = 3000;
 
-/** Reads labels with the camera; nothing where the window knows no cameras. */
+/** A button that scans labels with the camera. Renders nothing if the browser has no camera API. */
 export function Camera({ onCode }: { onCode: (code: string) => void }) {
   const t = useText();
   const [on, setOn] = useState(false);
   if (!('mediaDevices' in navigator)) return null;
   const label = on ? t.stock.stopCamera : t.stock.camera;
-  const Picture = on ? IconCameraOff : IconCamera;
+  const ToggleIcon = on ? IconCameraOff : IconCamera;
   return (
     <>
       <Tooltip label={label}>
@@ -28,11 +28,11 @@ export function Camera({ onCode }: { onCode: (code: string) => void }) {
             setOn(!on);
           }}
         >
-          <Picture size={20} stroke={1.5} />
+          <ToggleIcon size={20} stroke={1.5} />
         </ActionIcon>
       </Tooltip>
       {on && (
-        <Looking
+        <CameraScanner
           onCode={onCode}
           onFailed={() => {
             setOn(false);
@@ -44,20 +44,20 @@ export function Camera({ onCode }: { onCode: (code: string) => void }) {
   );
 }
 
-interface LookingProps {
+interface CameraScannerProps {
   onCode: (code: string) => void;
   onFailed: () => void;
 }
 
-function Looking({ onCode, onFailed }: LookingProps) {
+function CameraScanner({ onCode, onFailed }: CameraScannerProps) {
   const t = useText();
   const video = useRef<HTMLVideoElement>(null);
-  const last = useRef(new Map<string, number>());
+  const lastSeenAt = useRef(new Map<string, number>());
   const read = useEffectEvent((code: string) => {
     const now = Date.now();
-    const same = now - (last.current.get(code) ?? 0) < sameMs;
-    last.current.set(code, now);
-    if (!same) onCode(code);
+    const isDuplicate = now - (lastSeenAt.current.get(code) ?? 0) < duplicateWindowMs;
+    lastSeenAt.current.set(code, now);
+    if (!isDuplicate) onCode(code);
   });
   const failed = useEffectEvent(onFailed);
   useEffect(() => {
@@ -65,29 +65,29 @@ function Looking({ onCode, onFailed }: LookingProps) {
     let ended = false;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const canvas = document.createElement('canvas');
-    const look = async () => {
-      const picture = video.current;
-      if (ended || picture === null) return;
-      if (picture.readyState >= HTMLMediaElement.HAVE_CURRENT_DATA)
-        for (const code of await codesIn(picture, canvas)) read(code);
+    const scanFrame = async () => {
+      const videoElement = video.current;
+      if (ended || videoElement === null) return;
+      if (videoElement.readyState >= HTMLMediaElement.HAVE_CURRENT_DATA)
+        for (const code of await codesIn(videoElement, canvas)) read(code);
       timer = setTimeout(() => {
-        look().catch(failed);
-      }, lookMs);
+        scanFrame().catch(failed);
+      }, scanIntervalMs);
     };
-    const begin = async () => {
+    const startCamera = async () => {
       stream = await navigator.mediaDevices.getUserMedia({ video: { facingMode: 'environment', width: 1280 } });
-      const picture = video.current;
-      if (ended || picture === null) {
+      const videoElement = video.current;
+      if (ended || videoElement === null) {
         stream.getTracks().forEach((track) => {
           track.stop();
         });
         return;
       }
-      picture.srcObject = stream;
-      await picture.play();
-      await look();
+      videoElement.srcObject = stream;
+      await videoElement.play();
+      await scanFrame();
     };
-    begin().catch(() => {
+    startCamera().catch(() => {
       if (!ended) failed();
     });
     return () => {

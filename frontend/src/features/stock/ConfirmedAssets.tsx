@@ -3,7 +3,7 @@ import { useText } from '@/state/language';
 import { Device } from './DiscrepancyRow';
 import classes from './stock.module.css';
 
-/** What was seen where it belongs: nothing to do, so it is folded. */
+/** Lists the assets found at their recorded location. The list is collapsed because they need no action. */
 export function Seen({ found }: { found: CountedAssets }) {
   const t = useText();
   if (found.total === 0) return null;

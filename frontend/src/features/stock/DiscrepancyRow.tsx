@@ -8,23 +8,23 @@ import { PendingDot } from '@/ui/PendingDot';
 import classes from './stock.module.css';
 import type { Line } from './discrepancies';
 
-interface LineProps {
+interface DiscrepancyRowProps {
   line: Line;
-  /** the key puts this one right */
+  /** Whether this is the row that F2 fixes. */
   chosen: boolean;
   putRight: () => void;
-  /** a code that was read wrongly, or a device that is lost */
+  /** Discards a misread code, or marks a missing device as lost. */
   remove: () => void;
 }
 
-/** Something that is not as it is written down, with what puts it right. */
-export function LineRow({ line, chosen, putRight, remove }: LineProps) {
+/** One difference between the stock-take and the asset records, with the buttons that resolve it. */
+export function LineRow({ line, chosen, putRight, remove }: DiscrepancyRowProps) {
   const t = useText();
   const row = useRef<HTMLLIElement>(null);
   useEffect(() => {
     if (chosen) row.current?.scrollIntoView({ block: 'nearest' });
   }, [chosen]);
-  const fixes = {
+  const fixLabels = {
     elsewhere: t.stock.isHere,
     retired: t.stock.backInStock,
     missing: t.stock.isThere,
@@ -53,7 +53,7 @@ export function LineRow({ line, chosen, putRight, remove }: LineProps) {
         </Button>
       )}
       <Button size="sm" variant="default" onClick={putRight}>
-        {fixes[line.outcome]}
+        {fixLabels[line.outcome]}
       </Button>
       {line.outcome === 'unknown' && (
         <ActionIcon size={36} aria-label={t.stock.misread(line.code.code)} onClick={remove}>
@@ -64,7 +64,7 @@ export function LineRow({ line, chosen, putRight, remove }: LineProps) {
   );
 }
 
-/** A device with what tells it from others of its name. */
+/** Shows an asset with the details that distinguish it from others of the same name. */
 export function Device({ asset }: { asset: CountedAsset }) {
   const t = useText();
   const place = asset.location === '' ? t.stock.belongsNowhere : asset.location;

@@ -2,11 +2,11 @@ import { api } from '@/bridge/api';
 import { useText } from '@/state/language';
 import { SaveFigures } from '@/entities/reports/ExportReport';
 
-/** Saves all that a stock-take found for a spreadsheet. */
+/** Exports the results of a stock-take as a spreadsheet. */
 export function SaveStocktake({ id, place }: { id: string; place: string }) {
   const { missing, elsewhere, retired, unknown, onLoan, found, takeHeadings } = useText().stock;
   const headings = Object.values(takeHeadings);
-  const words = [
+  const exportTranslations = [
     `Missing=${missing}`,
     `Elsewhere=${elsewhere}`,
     `Retired=${retired}`,
@@ -14,5 +14,10 @@ export function SaveStocktake({ id, place }: { id: string; place: string }) {
     `On loan=${onLoan}`,
     `Found=${found}`,
   ];
-  return <SaveFigures title={place} address={(format) => api.stocktakeExportUrl(id, { format, headings, words })} />;
+  return (
+    <SaveFigures
+      title={place}
+      address={(format) => api.stocktakeExportUrl(id, { format, headings, words: exportTranslations })}
+    />
+  );
 }

@@ -4,21 +4,21 @@ import { useText } from '@/state/language';
 import { Mark } from '@/ui/badges';
 import classes from './stock.module.css';
 
-const marks = {
+const outcomeBadges = {
   found: { tone: 'good', icon: IconCircleCheck },
   elsewhere: { tone: 'risk', icon: IconArrowsShuffle },
   retired: { tone: 'risk', icon: IconRecycle },
   unknown: { tone: 'bad', icon: IconHelpCircle },
 } as const;
 
-/** What the last scan found, large enough to be read at arm's length. */
+/** Shows the result of the last scan, large enough to read at arm's length. */
 export function LastScan({ scanned }: { scanned: Scanned | null }) {
   const t = useText();
   return (
     <div role="status" className={classes.last}>
       {scanned !== null && (
         <>
-          <Mark {...marks[scanned.outcome]} label={t.stock.said[scanned.outcome]} filled />
+          <Mark {...outcomeBadges[scanned.outcome]} label={t.stock.said[scanned.outcome]} filled />
           <b>{scanned.asset?.title ?? scanned.code}</b>
           {scanned.again && <span className="muted">{t.stock.seenBefore}</span>}
         </>

@@ -13,20 +13,20 @@ import { FieldInput } from '@/records/fields/FieldInput';
 import { specOf } from '@/records/fields/spec';
 import classes from './stock.module.css';
 
-/** Writes down a device whose label nobody knew, where it was found. */
+/** Creates an asset for an unknown label, at the location where it was scanned. */
 export function NewDevice({ code, place, close }: { code: string; place: string; close: () => void }) {
   const t = useText();
   const meta = useMeta();
   const client = useQueryClient();
   const [id] = useState(newId);
   const [name, setName] = useState('');
-  const [sort, setSort] = useState<FieldValue>(null);
+  const [assetClass, setAssetClass] = useState<FieldValue>(null);
   const [busy, setBusy] = useState(false);
   const classField = specOf(t, meta, 'asset', { name: 'class', label: t.stock.class, type: 'choice', required: true });
   const add = async () => {
     setBusy(true);
     try {
-      const fields = { name: name.trim(), class: sort, asset_tag: code, location: place };
+      const fields = { name: name.trim(), class: assetClass, asset_tag: code, location: place };
       updateCachedRecord(client, await api.create('asset', { id, fields }));
       close();
     } catch (error) {
@@ -51,8 +51,8 @@ export function NewDevice({ code, place, close }: { code: string; place: string;
             setName(event.currentTarget.value);
           }}
         />
-        <FieldInput spec={classField} value={sort} onChange={setSort} />
-        <Button type="submit" loading={busy} disabled={name.trim() === '' || sort === null}>
+        <FieldInput spec={classField} value={assetClass} onChange={setAssetClass} />
+        <Button type="submit" loading={busy} disabled={name.trim() === '' || assetClass === null}>
           {t.common.add}
         </Button>
       </form>

@@ -12,7 +12,7 @@ import { Page } from '@/ui/page';
 import { placesOf } from './locations';
 import classes from './stock.module.css';
 
-/** Chooses the place whose stock is taken. */
+/** Starts a stock-take for a chosen location. */
 export function BeginScreen() {
   const t = useText();
   const client = useQueryClient();
@@ -23,9 +23,9 @@ export function BeginScreen() {
   const places = placesOf(data?.facets['location'] ?? []);
   const begin = async () => {
     try {
-      const made = await api.create('stocktake', { id, fields: { location: place.trim() } });
-      updateCachedRecord(client, made);
-      await navigate({ to: `/stocktakes/${made.id}`, replace: true });
+      const stocktake = await api.create('stocktake', { id, fields: { location: place.trim() } });
+      updateCachedRecord(client, stocktake);
+      await navigate({ to: `/stocktakes/${stocktake.id}`, replace: true });
     } catch (error) {
       toastError(error);
     }

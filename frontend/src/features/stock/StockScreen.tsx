@@ -12,9 +12,9 @@ import { Empty, Loaded } from '@/ui/states';
 import classes from './stock.module.css';
 import { Supplies } from './Supplies';
 
-const shownMax = 8;
+const maxShown = 8;
 
-/** What a store has to do: what runs low, what is lent, what is being counted. */
+/** The stock overview: supplies, loans and stock-takes. */
 export function StockScreen() {
   const t = useText();
   return (
@@ -29,17 +29,17 @@ export function StockScreen() {
     >
       <Supplies />
       <Loans />
-      <Takes />
+      <StocktakeList />
     </Page>
   );
 }
 
-function Takes() {
+function StocktakeList() {
   const t = useText();
   const query = useQuery(queries.stocktakes());
-  const [all, setAll] = useState(false);
-  const takes = query.data?.stocktakes ?? [];
-  const rows = takes.filter((take, i) => all || take.open || i < shownMax);
+  const [showAll, setShowAll] = useState(false);
+  const stocktakes = query.data?.stocktakes ?? [];
+  const rows = stocktakes.filter((stocktake, i) => showAll || stocktake.open || i < maxShown);
   return (
     <Section title={t.stock.takes}>
       <Loaded query={query} lines={2}>
@@ -61,11 +61,11 @@ function Takes() {
           )
         }
       </Loaded>
-      {rows.length < takes.length && (
+      {rows.length < stocktakes.length && (
         <Button
           variant="subtle"
           onClick={() => {
-            setAll(true);
+            setShowAll(true);
           }}
         >
           {t.stock.olderTakes}

@@ -23,36 +23,36 @@ import { Seen } from './ConfirmedAssets';
 import classes from './stock.module.css';
 import { fixOf, type Line, linesOf, lostBecause, type Outcome } from './discrepancies';
 
-/** Goes through a place: each scan is sorted at once, and what is not as it should be is put right with one key. */
+/** Runs a stock-take of one location. Each scan is classified at once, and F2 resolves the selected discrepancy. */
 export function StocktakeScreen({ id }: { id: string }) {
   const query = useQuery(queries.stocktake(id));
   return (
     <Loaded query={query} screen>
-      {(take) => <Taking key={id} id={id} take={take} />}
+      {(take) => <StocktakePage key={id} id={id} take={take} />}
     </Loaded>
   );
 }
 
 const groups: readonly (Outcome | 'unknown')[] = ['elsewhere', 'retired', 'unknown', 'missing'];
 
-/** On a telephone the focus would open the keyboard over what was found. */
+/** On a phone, focusing the input would open the on-screen keyboard over the results. */
 const hasKeyboard = () => !window.matchMedia('(pointer: coarse)').matches;
 
-function Taking({ id, take }: { id: string; take: Stocktake }) {
+function StocktakePage({ id, take }: { id: string; take: Stocktake }) {
   const t = useText();
   const client = useQueryClient();
   const undo = useUndo();
-  const field = useRef<HTMLInputElement>(null);
+  const scanInput = useRef<HTMLInputElement>(null);
   const [code, setCode] = useState('');
   const [last, setLast] = useState<Scanned | null>(null);
   const [chosen, setChosen] = useState('');
   const [adding, setAdding] = useState<string | null>(null);
-  const lines = linesOf(take);
-  const open = take.rounds.filter((round) => round.open);
-  const isOpen = open.length > 0;
+  const discrepancies = linesOf(take);
+  const openRounds = take.rounds.filter((round) => round.open);
+  const isOpen = openRounds.length > 0;
 
-  const back = () => {
-    if (hasKeyboard()) field.current?.focus();
+  const focusScanInput = () => {
+    if (hasKeyboard()) scanInput.current?.focus();
   };
   const refresh = () => client.invalidateQueries({ queryKey: keys.stock });
   const scan = async (seen: { code: string } | { asset: string }) => {
@@ -65,51 +65,55 @@ function Taking({ id, take }: { id: string; take: Stocktake }) {
       toastError(error);
     }
   };
-  const change = async (records: readonly string[], changes: readonly Mutation[], said: string) => {
+  const editRecords = async (records: readonly string[], changes: readonly Mutation[], successMessage: string) => {
     try {
       const { changed, reasons } = await bulkEdit(client, { records }, { action: 'edit', changes });
-      if (changed > 0) toastDone(t, said, undo);
+      if (changed > 0) toastDone(t, successMessage, undo);
       for (const { code: why, sentence } of reasons) toast({ tone: 'bad', sentence, code: why });
     } catch (error) {
       toastError(error);
     }
   };
-  const putRight = async (line: Line) => {
-    const next = lines[lines.indexOf(line) + 1] ?? lines[lines.indexOf(line) - 1];
+  const resolve = async (line: Line) => {
+    const next = discrepancies[discrepancies.indexOf(line) + 1] ?? discrepancies[discrepancies.indexOf(line) - 1];
     if (line.outcome === 'unknown') {
       setAdding(line.code.code);
       return;
     }
     if (line.outcome === 'missing') await scan({ asset: line.asset.id });
-    else await change([line.asset.id], fixOf(line.outcome, take.place), `${t.stock.done}: ${line.asset.title}`);
+    else await editRecords([line.asset.id], fixOf(line.outcome, take.place), `${t.stock.done}: ${line.asset.title}`);
     setLast(null);
     setChosen(next?.key ?? '');
-    back();
+    focusScanInput();
   };
   const remove = async (line: Line) => {
     if (line.outcome === 'unknown') {
-      await change([line.code.round], [{ op: 'remove', field: 'unknown_codes', value: line.code.code }], t.stock.done);
+      await editRecords(
+        [line.code.round],
+        [{ op: 'remove', field: 'unknown_codes', value: line.code.code }],
+        t.stock.done,
+      );
     } else {
       const reason = t.stock.lostReason(take.place, new Date().toLocaleDateString(undefined, { timeZone: siteZone() }));
-      await change([line.asset.id], lostBecause(reason), `${t.stock.lost}: ${line.asset.title}`);
+      await editRecords([line.asset.id], lostBecause(reason), `${t.stock.lost}: ${line.asset.title}`);
     }
     setLast(null);
-    back();
+    focusScanInput();
   };
-  const move = (to: 'finished' | 'going_on') => {
-    const rounds = to === 'finished' ? open.map((round) => round.id) : [id];
-    return change(
+  const setStatus = (to: 'finished' | 'going_on') => {
+    const rounds = to === 'finished' ? openRounds.map((round) => round.id) : [id];
+    return editRecords(
       rounds,
       [{ op: 'transition', to, from: '', with: {} }],
       to === 'finished' ? t.stock.isFinished : t.stock.goOn,
     );
   };
-  const press = (event: KeyboardEvent) => {
-    const at = lines.findIndex((line) => line.key === chosen);
-    const line = lines[at];
-    if (event.key === 'F2' && line !== undefined) void putRight(line);
-    else if (event.key === 'ArrowDown') setChosen(lines[Math.min(at + 1, lines.length - 1)]?.key ?? '');
-    else if (event.key === 'ArrowUp') setChosen(lines[Math.max(at - 1, 0)]?.key ?? '');
+  const onKeyDown = (event: KeyboardEvent) => {
+    const at = discrepancies.findIndex((line) => line.key === chosen);
+    const line = discrepancies[at];
+    if (event.key === 'F2' && line !== undefined) void resolve(line);
+    else if (event.key === 'ArrowDown') setChosen(discrepancies[Math.min(at + 1, discrepancies.length - 1)]?.key ?? '');
+    else if (event.key === 'ArrowUp') setChosen(discrepancies[Math.max(at - 1, 0)]?.key ?? '');
     else return;
     event.preventDefault();
   };
@@ -122,7 +126,7 @@ function Taking({ id, take }: { id: string; take: Stocktake }) {
       actions={
         <>
           <SaveStocktake id={id} place={take.place} />
-          <Button variant="default" onClick={() => void move(isOpen ? 'finished' : 'going_on')}>
+          <Button variant="default" onClick={() => void setStatus(isOpen ? 'finished' : 'going_on')}>
             {isOpen ? t.stock.finish : t.stock.goOn}
           </Button>
         </>
@@ -138,7 +142,7 @@ function Taking({ id, take }: { id: string; take: Stocktake }) {
           }}
         >
           <TextInput
-            ref={field}
+            ref={scanInput}
             size="md"
             className={classes.code ?? ''}
             label={t.stock.scan}
@@ -148,7 +152,7 @@ function Taking({ id, take }: { id: string; take: Stocktake }) {
             autoFocus={hasKeyboard()}
             autoComplete="off"
             maxLength={200}
-            onKeyDown={press}
+            onKeyDown={onKeyDown}
             onChange={(event) => {
               setCode(event.currentTarget.value);
             }}
@@ -164,28 +168,28 @@ function Taking({ id, take }: { id: string; take: Stocktake }) {
           {take.rounds.map((round) => t.stock.round(round.by?.title ?? t.common.system, round.seen)).join(' · ')}
         </p>
       )}
-      {lines.length === 0 && <Empty icon={IconCircleCheck} title={t.stock.allRight} compact />}
+      {discrepancies.length === 0 && <Empty icon={IconCircleCheck} title={t.stock.allRight} compact />}
       {groups.map((group) => {
-        const here = lines.filter((line) => line.outcome === group);
-        const total = group === 'unknown' ? here.length : take[group].total;
-        if (here.length === 0) return null;
+        const inGroup = discrepancies.filter((line) => line.outcome === group);
+        const total = group === 'unknown' ? inGroup.length : take[group].total;
+        if (inGroup.length === 0) return null;
         return (
           <section key={group} aria-label={t.stock[group]} className={classes.group}>
             <h2>
               {t.stock[group]} <span className="muted num">{total}</span>
             </h2>
             <ul className={classes.lines}>
-              {here.map((line) => (
+              {inGroup.map((line) => (
                 <LineRow
                   key={line.key}
                   line={line}
                   chosen={line.key === chosen}
-                  putRight={() => void putRight(line)}
+                  putRight={() => void resolve(line)}
                   remove={() => void remove(line)}
                 />
               ))}
             </ul>
-            {total > here.length && <p className="faint">{t.stock.more(total - here.length)}</p>}
+            {total > inGroup.length && <p className="faint">{t.stock.more(total - inGroup.length)}</p>}
           </section>
         );
       })}
@@ -212,7 +216,7 @@ function Taking({ id, take }: { id: string; take: Stocktake }) {
             setAdding(null);
             setLast(null);
             void refresh();
-            back();
+            focusScanInput();
           }}
         />
       )}

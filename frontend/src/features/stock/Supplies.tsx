@@ -18,13 +18,13 @@ import { Empty, Loaded } from '@/ui/states';
 import { WholeNumberInput } from '@/ui/inputs/NumberInputs';
 import classes from './stock.module.css';
 
-/** A supply of which pieces are to be booked: 1 puts them in, -1 takes them out. */
+/** A stock movement of a supply. The sign is 1 to add items and -1 to take them out. */
 interface Booking {
   supply: SupplyView;
   sign: 1 | -1;
 }
 
-/** What the stores keep by the piece, with what runs low on top. */
+/** Lists the supplies in all stores, those running low first. */
 export function Supplies() {
   const t = useText();
   const query = useQuery(queries.supplies());
@@ -51,7 +51,7 @@ export function Supplies() {
   );
 }
 
-/** On the page of a supply: how much is left, and the ways to book pieces. */
+/** Shows the quantity in stock on a supply's page, with buttons to book items in or out. */
 export function InStock({ record }: SectionProps) {
   const t = useText();
   const supply = useQuery(queries.supplies()).data?.find(({ id }) => id === record.id);
@@ -100,7 +100,7 @@ function SupplyRow({ supply }: { supply: SupplyView }) {
         {t.stock.putIn}
       </Button>
       {sign !== null && (
-        <Book
+        <BookingDialog
           supply={supply}
           sign={sign}
           close={() => {
@@ -112,12 +112,12 @@ function SupplyRow({ supply }: { supply: SupplyView }) {
   );
 }
 
-function Book({ supply, sign, close }: Booking & { close: () => void }) {
+function BookingDialog({ supply, sign, close }: Booking & { close: () => void }) {
   const t = useText();
   const client = useQueryClient();
   const [amount, setAmount] = useState<number | null>(1);
   const [usedFor, setUsedFor] = useState({ id: '', title: '' });
-  // What somebody holds in their hand is there, whatever the count says: so it warns, and does not refuse.
+  // Taking more than the recorded quantity only warns, because the items may exist even if the count says otherwise.
   const tooFew = sign < 0 && amount !== null && amount > supply.quantity;
   const book = async () => {
     if (amount === null) return;

@@ -3,27 +3,29 @@ import type { Mutation } from '@/bridge/types';
 
 export type Outcome = 'elsewhere' | 'retired' | 'missing';
 
-/** Something that a stock-take found and that is not as it is written down. */
+/** A difference between what a stock-take found and what the asset records say. */
 export type Line =
   { key: string; outcome: Outcome; asset: CountedAsset } | { key: string; outcome: 'unknown'; code: UnknownCode };
 
 const outcomes: readonly Outcome[] = ['elsewhere', 'retired', 'missing'];
 
-/** All that is to be put right, in the order of the screen: what somebody holds in their hands first. */
-export function linesOf(take: Stocktake): Line[] {
-  const of = (outcome: Outcome): Line[] =>
-    take[outcome].assets.map((asset) => ({ key: `${outcome}/${asset.id}`, outcome, asset }));
-  const unknown = take.unknown.map((code): Line => ({ key: `unknown/${code.code}`, outcome: 'unknown', code }));
-  return [...outcomes.slice(0, 2).flatMap(of), ...unknown, ...of('missing')];
+/** Returns a stock-take's discrepancies in display order: scanned items first, missing assets last. */
+export function linesOf(stocktake: Stocktake): Line[] {
+  const withOutcome = (outcome: Outcome): Line[] =>
+    stocktake[outcome].assets.map((asset) => ({ key: `${outcome}/${asset.id}`, outcome, asset }));
+  const unknown = stocktake.unknown.map((code): Line => ({ key: `unknown/${code.code}`, outcome: 'unknown', code }));
+  return [...outcomes.slice(0, 2).flatMap(withOutcome), ...unknown, ...withOutcome('missing')];
 }
 
-/** What puts a device right that was seen at a place. */
+/** Returns the mutations that move an asset to the location where it was scanned, and put it back in stock if it was retired. */
 export function fixOf(outcome: 'elsewhere' | 'retired', place: string): Mutation[] {
-  const here: Mutation = { op: 'set', field: 'location', value: place, seen: [] };
-  return outcome === 'elsewhere' ? [here] : [{ op: 'transition', to: 'in_stock', from: '', with: {} }, here];
+  const setLocation: Mutation = { op: 'set', field: 'location', value: place, seen: [] };
+  return outcome === 'elsewhere'
+    ? [setLocation]
+    : [{ op: 'transition', to: 'in_stock', from: '', with: {} }, setLocation];
 }
 
-/** Retires a device that nobody found. */
+/** Returns the mutations that retire an asset as lost. */
 export function lostBecause(reason: string): Mutation[] {
   return [{ op: 'transition', to: 'retired', from: '', with: { status_reason: reason } }];
 }

@@ -40,7 +40,7 @@ const supplies: ShownKind = {
   imported: true,
 };
 
-/** Receipts come about when devices change hands. */
+/** Receipts are created when devices are checked out or in, so there is no form for them. */
 const receipts: ShownKind = {
   kind: 'receipt',
   icon: IconSignature,

@@ -5,15 +5,17 @@ export interface PlaceWithin {
   devices: number;
 }
 
-/** Where a room begins behind its building: "Building 1, room 14", "Building 1 / 2nd floor". */
-const below = /\s*[,/>·–]\s*/;
+/** Separates a building from its room, as in "Building 1, room 14" or "Building 1 / 2nd floor". */
+const roomSeparator = /\s*[,/>·–]\s*/;
 
-/** The places that stock can be taken of, whole buildings too when only their rooms are written down. */
+/**
+ * Returns the locations available for a stock-take with their asset counts, including whole buildings that appear only through their rooms.
+ */
 export function placesOf(locations: readonly FacetCount[]): PlaceWithin[] {
   const places = new Map<string, number>();
   for (const { key, count } of locations) {
     if (key === '-' || key === '') continue;
-    const [building = key] = key.split(below);
+    const [building = key] = key.split(roomSeparator);
     for (const name of new Set([building, key])) places.set(name, (places.get(name) ?? 0) + count);
   }
   return [...places]

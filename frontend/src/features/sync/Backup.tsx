@@ -12,17 +12,17 @@ import { toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
 import { Mark } from '@/ui/badges';
 
-interface BackUpProps {
+interface BackupDialogProps {
   opened: boolean;
-  /** where it may go */
+  /** The suggested path of the backup file. */
   file: string;
   keyMissing: boolean;
   close: () => void;
   makeKey: () => void;
 }
 
-/** Writes a proven backup where the person says. */
-export function BackUp({ opened, file, keyMissing, close, makeKey }: BackUpProps) {
+/** Writes a verified backup to a path that the user chooses. A recovery key must exist first. */
+export function BackUp({ opened, file, keyMissing, close, makeKey }: BackupDialogProps) {
   const t = useText();
   return (
     <Dialog opened={opened} onClose={close} title={t.care.backupTitle}>
@@ -40,26 +40,26 @@ export function BackUp({ opened, file, keyMissing, close, makeKey }: BackUpProps
             </Group>
           </>
         ) : (
-          <Form first={file} close={close} />
+          <BackupForm first={file} close={close} />
         ))}
     </Dialog>
   );
 }
 
-function Form({ first, close }: { first: string; close: () => void }) {
+function BackupForm({ first, close }: { first: string; close: () => void }) {
   const t = useText();
   const language = useLanguage();
   const client = useQueryClient();
   const [file, setFile] = useState(first);
   const [busy, setBusy] = useState(false);
-  const [made, setMade] = useState<Backup | null>(null);
+  const [result, setResult] = useState<Backup | null>(null);
   const submit = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
     setBusy(true);
     api
       .backUp(file.trim())
       .then((backup) => {
-        setMade(backup);
+        setResult(backup);
         return client.invalidateQueries({ queryKey: keys.clusterHealth });
       }, toastError)
       .finally(() => {
@@ -72,12 +72,17 @@ function Form({ first, close }: { first: string; close: () => void }) {
       if (path !== null) setFile(path);
     }, toastError);
   };
-  if (made !== null) {
+  if (result !== null) {
     return (
       <div role="status">
-        <Mark tone="good" icon={IconCircleCheck} label={t.care.done(fileSize(made.bytes, language), made.files)} wrap />
+        <Mark
+          tone="good"
+          icon={IconCircleCheck}
+          label={t.care.done(fileSize(result.bytes, language), result.files)}
+          wrap
+        />
         <p className="muted mono" style={{ overflowWrap: 'anywhere' }}>
-          {made.file}
+          {result.file}
         </p>
         <Group mt="lg">
           <Button onClick={close} data-autofocus>

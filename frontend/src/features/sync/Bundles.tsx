@@ -15,12 +15,12 @@ import { ReadBundle } from './ImportBundle';
 import classes from './sync.module.css';
 import { WriteBundle } from './ExportBundle';
 
-/** Work that goes by hand, where no network reaches. */
+/** Exports and imports offline bundles, for syncing without a network, and lists bundles with missing parts. */
 export function Bundles({ own }: { own: string }) {
   const t = useText();
   const [open, setOpen] = useState<'write' | 'read' | null>(null);
   const query = useQuery(queries.incompleteBundles());
-  const waiting = query.data?.bundles ?? [];
+  const incomplete = query.data?.bundles ?? [];
   const close = () => {
     setOpen(null);
   };
@@ -46,12 +46,12 @@ export function Bundles({ own }: { own: string }) {
           {t.bundles.read}
         </Button>
       </div>
-      {waiting.length > 0 && (
+      {incomplete.length > 0 && (
         <>
           <h3 className={classes.subhead}>{t.bundles.waitingTitle}</h3>
           <ul className={classes.plainList}>
-            {waiting.map((info) => (
-              <Waiting key={info.bundle} info={info} />
+            {incomplete.map((info) => (
+              <IncompleteBundle key={info.bundle} info={info} />
             ))}
           </ul>
         </>
@@ -62,10 +62,10 @@ export function Bundles({ own }: { own: string }) {
   );
 }
 
-function Waiting({ info }: { info: BundleInfo }) {
+function IncompleteBundle({ info }: { info: BundleInfo }) {
   const t = useText();
   const client = useQueryClient();
-  const forget = () => {
+  const discard = () => {
     api
       .discardBundle(info.bundle)
       .then(() => client.invalidateQueries({ queryKey: keys.incompleteBundles }), toastError);
@@ -83,7 +83,7 @@ function Waiting({ info }: { info: BundleInfo }) {
         size="compact-xs"
         variant="subtle"
         color="gray"
-        onClick={forget}
+        onClick={discard}
         aria-label={t.bundles.forgetFor(nameOf(info))}
       >
         {t.bundles.forget}

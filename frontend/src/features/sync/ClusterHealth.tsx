@@ -16,32 +16,32 @@ import { MakeKey } from './RecoveryKey';
 
 export type CareOpen = 'backup' | 'key' | null;
 
-interface CareProps {
+interface ClusterHealthProps {
   go: (tab: 'waiting' | 'members' | 'invites' | 'devices' | 'decisions') => void;
-  /** stands between what needs somebody and what would bring the site back */
+  /** Rendered between the failed checks and the disaster recovery section. */
   children?: ReactNode;
 }
 
-/** What about this device and its site needs somebody, and what would bring the site back. */
-export function Care({ go, children }: CareProps) {
+/** Shows the failed health checks of this device and its site, and the state of disaster recovery: nodes, recovery key and backup. */
+export function Care({ go, children }: ClusterHealthProps) {
   const t = useText();
-  const care = useQuery(queries.clusterHealth());
+  const health = useQuery(queries.clusterHealth());
   const members = useQuery(queries.members());
   const navigate = useNavigate();
   const [open, setOpen] = useState<CareOpen>(null);
   return (
     <>
       <Faults
-        checks={care.data?.checks ?? []}
-        mayManage={care.data?.mayManage ?? false}
-        makesKeys={care.data?.makesKeys ?? false}
+        checks={health.data?.checks ?? []}
+        mayManage={health.data?.mayManage ?? false}
+        makesKeys={health.data?.makesKeys ?? false}
         go={go}
         open={setOpen}
-        lookAgain={() => void care.refetch()}
+        lookAgain={() => void health.refetch()}
       />
       {children}
       <Section title={t.care.title} hint={t.care.hint}>
-        <Loaded query={care} lines={4}>
+        <Loaded query={health} lines={4}>
           {(facts) => (
             <dl className={classes.facts}>
               <Fact
@@ -52,7 +52,7 @@ export function Care({ go, children }: CareProps) {
                   </Button>
                 }
               >
-                <Health checks={facts.checks} />
+                <CheckSummary checks={facts.checks} />
               </Fact>
               <Fact
                 name={t.care.nodes}
@@ -68,10 +68,10 @@ export function Care({ go, children }: CareProps) {
                   </Button>
                 }
               >
-                <Nodes members={members.data} />
+                <NodeSummary members={members.data} />
               </Fact>
               <Fact name={t.care.reformed}>
-                <Reformed recoveries={facts.recoveries} />
+                <RecoveryHistory recoveries={facts.recoveries} />
               </Fact>
               <Fact
                 name={t.care.key}
@@ -121,12 +121,12 @@ export function Care({ go, children }: CareProps) {
           )}
         </Loaded>
       </Section>
-      <Renumbered />
-      {care.data !== undefined && (
+      <RenumberedRecords />
+      {health.data !== undefined && (
         <BackUp
           opened={open === 'backup'}
-          file={care.data.backupFile}
-          keyMissing={care.data.recoveryKey === null}
+          file={health.data.backupFile}
+          keyMissing={health.data.recoveryKey === null}
           close={() => {
             setOpen(null);
           }}
@@ -137,7 +137,7 @@ export function Care({ go, children }: CareProps) {
       )}
       <MakeKey
         opened={open === 'key'}
-        again={care.data?.recoveryKey !== null}
+        again={health.data?.recoveryKey !== null}
         close={() => {
           setOpen(null);
         }}
@@ -156,24 +156,27 @@ function Fact({ name, action, children }: { name: string; action?: ReactNode; ch
   );
 }
 
-/** That this device was shut out or left behind stands in the screen's first sentence, not among the checks. */
-function Health({ checks }: { checks: CareFacts['checks'] }) {
+/**
+ * Counts the failed checks. Being revoked, inactive or left behind counts as one more, because it is reported in the status line and not as
+ * a check.
+ */
+function CheckSummary({ checks }: { checks: CareFacts['checks'] }) {
   const t = useText();
   const { data } = useQuery(queries.sync());
-  const apart = data?.leftBehind === true || data?.shutOut === true || data?.inactive === true;
-  const bad = (checks ?? []).filter((check) => !check.ok).length + (apart ? 1 : 0);
-  return <>{bad === 0 ? t.care.fine : t.care.troubles(bad)}</>;
+  const isExcluded = data?.leftBehind === true || data?.shutOut === true || data?.inactive === true;
+  const problemCount = (checks ?? []).filter((check) => !check.ok).length + (isExcluded ? 1 : 0);
+  return <>{problemCount === 0 ? t.care.fine : t.care.troubles(problemCount)}</>;
 }
 
-function Nodes({ members }: { members: Members | undefined }) {
+function NodeSummary({ members }: { members: Members | undefined }) {
   const t = useText();
   const all = members?.members ?? [];
   if (members === undefined) return null;
   if (all.length === 0) return <>{t.care.alone}</>;
-  const leader = all.find((one) => one.leader)?.name;
+  const leader = all.find((member) => member.leader)?.name;
   return (
     <>
-      {t.care.answer(all.filter((one) => one.healthy || one.unknown === true).length, all.length)}
+      {t.care.answer(all.filter((member) => member.healthy || member.unknown === true).length, all.length)}
       {members.seen === true ? (
         <span className="muted"> · {t.care.seenOnly}</span>
       ) : (
@@ -183,7 +186,7 @@ function Nodes({ members }: { members: Members | undefined }) {
   );
 }
 
-function Reformed({ recoveries }: { recoveries: CareFacts['recoveries'] }) {
+function RecoveryHistory({ recoveries }: { recoveries: CareFacts['recoveries'] }) {
   const t = useText();
   const last = recoveries.at(-1);
   if (last === undefined) return <span className="muted">{t.care.never}</span>;
@@ -206,8 +209,8 @@ function LastBackup({ facts }: { facts: CareFacts }) {
   );
 }
 
-/** Records whose number changed when the site was begun anew, for those who promised somebody the old one. */
-function Renumbered() {
+/** Lists the records that were renumbered in a cluster recovery, since their old numbers may have been given to requesters. */
+function RenumberedRecords() {
   const t = useText();
   const query = useQuery(queries.renumbered());
   const records = query.data?.records ?? [];

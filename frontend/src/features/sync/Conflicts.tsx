@@ -18,23 +18,23 @@ import { MorePart, usePart } from '@/ui/ShowMore';
 import { Empty, Loaded } from '@/ui/states';
 import classes from './sync.module.css';
 
-/** Cards at first: each may hold long texts to be merged. */
-const cardsStep = 20;
+/** The page size is small because each card may hold long texts to merge. */
+const cardsPerPage = 20;
 
-/** Every conflict with its values side by side, and every change that could not be applied. */
+/** Lists the sync conflicts with their values side by side, and the parked edits that could not be applied. */
 export function Decisions() {
   const t = useText();
   const [mine, setMine] = useState(false);
   const query = useQuery(queries.conflicts(mine));
   const part = usePart<ConflictView | Parked>(
     [...(query.data?.conflicts ?? []), ...(query.data?.parked ?? [])],
-    cardsStep,
+    cardsPerPage,
   );
-  const nothing = part.all === 0;
+  const isEmpty = part.all === 0;
   return (
     <>
-      {!nothing && <p className={classes.intro}>{t.sync.decisionsIntro}</p>}
-      {(mine || !nothing) && (
+      {!isEmpty && <p className={classes.intro}>{t.sync.decisionsIntro}</p>}
+      {(mine || !isEmpty) && (
         <Switch
           label={t.sync.onlyMine}
           checked={mine}
@@ -46,7 +46,7 @@ export function Decisions() {
       )}
       <Loaded query={query}>
         {() =>
-          nothing ? (
+          isEmpty ? (
             <Empty icon={IconCircleCheck} title={t.sync.decisionsEmpty} />
           ) : (
             <>
@@ -68,7 +68,7 @@ export function Decisions() {
   );
 }
 
-function Named({ record }: { record: Ref }) {
+function RecordHeading({ record }: { record: Ref }) {
   if (record.kind === '') return null;
   return <RecordLink record={record}>{`${record.number ?? ''} ${record.title}`.trim()}</RecordLink>;
 }
@@ -76,16 +76,16 @@ function Named({ record }: { record: Ref }) {
 function Conflict({ item }: { item: ConflictView }) {
   const t = useText();
   const edits = useRecordEdits(item.record.id);
-  const side = (held: Held) => sideOf(held, t.common.unknownPerson, wordsOf(t, item.type));
+  const toSide = (version: Held) => sideOf(version, t.common.unknownPerson, wordsOf(t, item.type));
   const field = { name: item.field, rule: item.rule ?? 'register', value: item.shown.value };
   return (
     <article aria-label={item.record.title} className={item.rule === 'text' ? classes.wide : undefined}>
-      <Named record={item.record} />
+      <RecordHeading record={item.record} />
       <ConflictCard
         text={item.rule === 'text'}
         label={fieldLabel(t, item.field, item.label)}
-        shown={side(item.shown)}
-        others={(item.others ?? []).map(side)}
+        shown={toSide(item.shown)}
+        others={(item.others ?? []).map(toSide)}
         settle={(value, display) =>
           void edits.save('settle', [resolveConflict(field, item.seen, value)], { final: true, display })
         }
@@ -96,18 +96,18 @@ function Conflict({ item }: { item: ConflictView }) {
 
 function ParkedItem({ item }: { item: Parked }) {
   const client = useQueryClient();
-  // Of a record that is not there nothing can be changed; what was to change it is given up.
-  const forget = (edit: string) => {
+  // A record that does not exist cannot be edited to dismiss the parked edit, so the edit is discarded instead.
+  const discard = (edit: string) => {
     api.discardEdits([edit]).then(() => client.invalidateQueries({ queryKey: keys.allConflicts }), toastError);
   };
   const edits = useRecordEdits(item.record.id);
   return (
     <article aria-label={item.record.title}>
-      <Named record={item.record} />
+      <RecordHeading record={item.record} />
       <ParkedCard
         parked={item}
         dismiss={() => {
-          if (item.record.kind === '') forget(item.edit);
+          if (item.record.kind === '') discard(item.edit);
           else void edits.dismiss(item.edit);
         }}
       />

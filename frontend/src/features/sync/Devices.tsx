@@ -19,28 +19,30 @@ import { MemberAddress, Sites } from './Sites';
 import { TakeBack } from './RejoinNode';
 import classes from './sync.module.css';
 
-/** Devices at a time, and from how many on they are searched. */
-const step = 50;
-const searchFrom = 10;
+/** The number of devices per page. */
+const pageSize = 50;
+const minDevicesForSearch = 10;
 
-/** Every device that was let in. */
+/** Lists all enrolled devices, with actions to rename, revoke or reinstate them. */
 export function Devices({ own }: { own: string }) {
   const t = useText();
   const query = useQuery(queries.devices());
-  const may = useMay('device.revoke');
-  const manages = useMay('cluster.manage');
-  const [placing, setPlacing] = useState<Device | null>(null);
-  const [leaving, setLeaving] = useState<Device | null>(null);
-  const [returning, setReturning] = useState<Device | null>(null);
-  const [typed, setTyped] = useState('');
+  const canRevoke = useMay('device.revoke');
+  const canManage = useMay('cluster.manage');
+  // The device for which each dialog is open.
+  const [editing, setEditing] = useState<Device | null>(null);
+  const [revoking, setRevoking] = useState<Device | null>(null);
+  const [rejoining, setRejoining] = useState<Device | null>(null);
+  const [search, setSearch] = useState('');
   const all = query.data?.devices ?? [];
-  const found = all.filter((device) => matches(device, typed.trim().toLowerCase()));
-  const part = usePart(found, step);
-  const alike = new Set(
+  const found = all.filter((device) => matches(device, search.trim().toLowerCase()));
+  const part = usePart(found, pageSize);
+  const ambiguousIds = new Set(
     all.filter((device, i) => all.some((other, j) => i !== j && other.name === device.name)).map((device) => device.id),
   );
-  /** With the beginning of its id where another device has the same name. */
-  const nameOf = (device: Device) => (alike.has(device.id) ? `${device.name} (${device.id.slice(0, 6)})` : device.name);
+  /** Appends the start of the id if another device has the same name. */
+  const displayName = (device: Device) =>
+    ambiguousIds.has(device.id) ? `${device.name} (${device.id.slice(0, 6)})` : device.name;
   return (
     <>
       <Loaded query={query}>
@@ -49,16 +51,16 @@ export function Devices({ own }: { own: string }) {
             <Empty compact title={t.sync.devicesEmpty} />
           ) : (
             <>
-              {all.length >= searchFrom && (
+              {all.length >= minDevicesForSearch && (
                 <TextInput
                   type="search"
                   mb="sm"
                   maw={360}
                   aria-label={t.sync.findDevice}
                   placeholder={t.sync.findDevice}
-                  value={typed}
+                  value={search}
                   onChange={(event) => {
-                    setTyped(event.currentTarget.value);
+                    setSearch(event.currentTarget.value);
                   }}
                 />
               )}
@@ -84,7 +86,7 @@ export function Devices({ own }: { own: string }) {
                     {part.shown.map((device) => (
                       <tr key={device.id}>
                         <td>
-                          <b>{nameOf(device)}</b>
+                          <b>{displayName(device)}</b>
                           {device.id === own && <span className="muted"> · {t.sync.thisDevice}</span>}
                           <div className="muted">
                             {device.role === 'node' || device.role === 'desktop'
@@ -115,10 +117,10 @@ export function Devices({ own }: { own: string }) {
                           )}
                         </td>
                         <td>
-                          {isOut(device) ? (
-                            <OutMark device={device} may={may} />
+                          {isRevoked(device) ? (
+                            <RevokedBadge device={device} may={canRevoke} />
                           ) : device.copied === true ? (
-                            <CopiedMark device={device} may={may} />
+                            <CopiedBadge device={device} may={canRevoke} />
                           ) : (device.clockOff ?? 0) !== 0 ? (
                             <Mark
                               tone="risk"
@@ -127,12 +129,12 @@ export function Devices({ own }: { own: string }) {
                             />
                           ) : (
                             (device.leftBehind ?? '') !== '' && (
-                              <BehindMark
+                              <LeftBehindBadge
                                 device={device}
                                 takeBack={
-                                  manages && device.id !== own
+                                  canManage && device.id !== own
                                     ? () => {
-                                        setReturning(device);
+                                        setRejoining(device);
                                       }
                                     : undefined
                                 }
@@ -141,27 +143,27 @@ export function Devices({ own }: { own: string }) {
                           )}
                         </td>
                         <td className={classes.ways}>
-                          {manages && !isOut(device) && (
+                          {canManage && !isRevoked(device) && (
                             <Button
                               size="compact-xs"
                               variant="subtle"
                               color="gray"
-                              aria-label={t.standing.openFor(nameOf(device))}
+                              aria-label={t.standing.openFor(displayName(device))}
                               onClick={() => {
-                                setPlacing(device);
+                                setEditing(device);
                               }}
                             >
                               {t.standing.open}
                             </Button>
                           )}
-                          {may && device.id !== own && !isOut(device) && (
+                          {canRevoke && device.id !== own && !isRevoked(device) && (
                             <Button
                               size="compact-xs"
                               variant="subtle"
                               color="gray"
-                              aria-label={t.shutOut.openFor(nameOf(device))}
+                              aria-label={t.shutOut.openFor(displayName(device))}
                               onClick={() => {
-                                setLeaving(device);
+                                setRevoking(device);
                               }}
                             >
                               {t.shutOut.open}
@@ -179,41 +181,41 @@ export function Devices({ own }: { own: string }) {
         }
       </Loaded>
       <Sites
-        device={placing}
+        device={editing}
         close={() => {
-          setPlacing(null);
+          setEditing(null);
         }}
       />
       <TakeBack
-        device={returning}
+        device={rejoining}
         close={() => {
-          setReturning(null);
+          setRejoining(null);
         }}
       />
       <ShutOut
-        device={leaving}
+        device={revoking}
         close={() => {
-          setLeaving(null);
+          setRevoking(null);
         }}
       />
     </>
   );
 }
 
-function matches(device: Device, words: string): boolean {
+function matches(device: Device, searchText: string): boolean {
   return [device.name, device.person?.title, device.version, device.site, ...(device.sites ?? [])].some(
-    (text) => text?.toLowerCase().includes(words) === true,
+    (text) => text?.toLowerCase().includes(searchText) === true,
   );
 }
 
-const isOut = (device: Device) => device.revoked !== undefined && device.revoked !== '';
+const isRevoked = (device: Device) => device.revoked !== undefined && device.revoked !== '';
 
-/** Says that a device was copied, and lets who may shut devices out say that only one copy is left. */
-function CopiedMark({ device, may }: { device: Device; may: boolean }) {
+/** Warns that a device was cloned. A user who may revoke devices can confirm that only one copy remains. */
+function CopiedBadge({ device, may }: { device: Device; may: boolean }) {
   const t = useText();
   const client = useQueryClient();
   const settle = () => {
-    // What was seen is the device's record as it stands, of which only the program knows the edits.
+    // The edit must name the edits that it supersedes, and only the device's current record lists those.
     api
       .record(device.id)
       .then((record) => {
@@ -245,8 +247,8 @@ function CopiedMark({ device, may }: { device: Device; may: boolean }) {
   );
 }
 
-/** Says that the site was begun anew without a node, and leads to the way back where that can be given. */
-function BehindMark({ device, takeBack }: { device: Device; takeBack: (() => void) | undefined }) {
+/** Warns that the cluster was recovered without this node, and offers to rejoin it if `takeBack` is given. */
+function LeftBehindBadge({ device, takeBack }: { device: Device; takeBack: (() => void) | undefined }) {
   const t = useText();
   return (
     <>
@@ -268,11 +270,11 @@ function BehindMark({ device, takeBack }: { device: Device; takeBack: (() => voi
   );
 }
 
-/** Says why a device is shut out, and lets who may do so let it in again. A node that was out comes back with an empty folder only. */
-function OutMark({ device, may }: { device: Device; may: boolean }) {
+/** Shows why a device was revoked and offers to reinstate it. A revoked node can only rejoin with an empty data folder. */
+function RevokedBadge({ device, may }: { device: Device; may: boolean }) {
   const t = useText();
   const client = useQueryClient();
-  const letIn = () => {
+  const reinstate = () => {
     api.reinstateDevice(device.id).then(() => client.invalidateQueries({ queryKey: keys.syncAll }), toastError);
   };
   return (
@@ -287,7 +289,13 @@ function OutMark({ device, may }: { device: Device; may: boolean }) {
         {device.wipe === true && ` · ${t.shutOut.wiping}`}
       </div>
       {may && device.role !== 'node' && (
-        <Button mt={4} size="compact-xs" variant="default" onClick={letIn} aria-label={t.shutOut.letInFor(device.name)}>
+        <Button
+          mt={4}
+          size="compact-xs"
+          variant="default"
+          onClick={reinstate}
+          aria-label={t.shutOut.letInFor(device.name)}
+        >
           {t.shutOut.letIn}
         </Button>
       )}
@@ -295,16 +303,16 @@ function OutMark({ device, may }: { device: Device; may: boolean }) {
   );
 }
 
-/** The nodes that agree on the order of changes. */
+/** Lists the members of the Raft cluster, with actions to promote, readdress or remove them. */
 export function Members() {
   const t = useText();
   const client = useQueryClient();
   const query = useQuery(queries.members());
-  const [leaving, setLeaving] = useState<Member | null>(null);
-  const [moving, setMoving] = useState<Member | null>(null);
-  const act = (member: Member, what: 'promote' | 'remove') => {
-    setLeaving(null);
-    api.changeMember(member.id, what).then(() => client.invalidateQueries({ queryKey: keys.syncAll }), toastError);
+  const [removing, setRemoving] = useState<Member | null>(null);
+  const [readdressing, setReaddressing] = useState<Member | null>(null);
+  const changeMember = (member: Member, action: 'promote' | 'remove') => {
+    setRemoving(null);
+    api.changeMember(member.id, action).then(() => client.invalidateQueries({ queryKey: keys.syncAll }), toastError);
   };
   return (
     <>
@@ -338,13 +346,13 @@ export function Members() {
                       member={member}
                       fixed={seen === true}
                       promote={() => {
-                        act(member, 'promote');
+                        changeMember(member, 'promote');
                       }}
                       move={() => {
-                        setMoving(member);
+                        setReaddressing(member);
                       }}
                       remove={() => {
-                        setLeaving(member);
+                        setRemoving(member);
                       }}
                     />
                   ))}
@@ -355,26 +363,26 @@ export function Members() {
         }
       </Loaded>
       <MemberAddress
-        member={moving}
+        member={readdressing}
         close={() => {
-          setMoving(null);
+          setReaddressing(null);
         }}
       />
       <Dialog
-        opened={leaving !== null}
+        opened={removing !== null}
         onClose={() => {
-          setLeaving(null);
+          setRemoving(null);
         }}
         title={t.sync.remove}
       >
-        {leaving !== null && (
+        {removing !== null && (
           <>
-            <p>{t.sync.removeSure(leaving.name)}</p>
+            <p>{t.sync.removeSure(removing.name)}</p>
             <Group mt="md">
               <Button
                 color="red"
                 onClick={() => {
-                  act(leaving, 'remove');
+                  changeMember(removing, 'remove');
                 }}
               >
                 {t.sync.remove}
@@ -382,7 +390,7 @@ export function Members() {
               <Button
                 variant="default"
                 onClick={() => {
-                  setLeaving(null);
+                  setRemoving(null);
                 }}
               >
                 {t.common.cancel}

@@ -20,37 +20,37 @@ import classes from './sync.module.css';
 const commitChoices: readonly BundleCommits[] = ['lacking', 'all', 'none'];
 const sizes = ['0', '32000000', '700000000', '4000000000'] as const;
 
-/** Asks what is to go on a stick, writes it, and saves it where the person says. */
+/** A dialog that asks what to include in an offline bundle, writes it and saves it where the user chooses. */
 export function WriteBundle({ opened, own, close }: { opened: boolean; own: string; close: () => void }) {
   const t = useText();
   return (
     <Dialog opened={opened} onClose={close} title={t.bundles.writeTitle}>
-      {opened && <Steps own={own} close={close} />}
+      {opened && <ExportSteps own={own} close={close} />}
     </Dialog>
   );
 }
 
-function Steps({ own, close }: { own: string; close: () => void }) {
+function ExportSteps({ own, close }: { own: string; close: () => void }) {
   const t = useText();
   const language = useLanguage();
   const [job, setJob] = useState<BundleJob | null>(null);
-  const stop = useRef(new AbortController());
+  const abortRef = useRef(new AbortController());
   useEffect(() => {
-    const controller = stop.current;
+    const controller = abortRef.current;
     return () => {
       controller.abort();
     };
   }, []);
-  const start = (wish: BundleWish) => {
-    const { signal } = stop.current;
+  const start = (request: BundleWish) => {
+    const { signal } = abortRef.current;
     api
-      .writeBundle(wish)
-      .then((begun) => {
-        setJob(begun);
+      .writeBundle(request)
+      .then((startedJob) => {
+        setJob(startedJob);
         return waitForBundle(
-          begun,
+          startedJob,
           (done) => {
-            setJob((now) => (now === null ? null : { ...now, done }));
+            setJob((current) => (current === null ? null : { ...current, done }));
           },
           signal,
         ).then(setJob);
@@ -60,9 +60,9 @@ function Steps({ own, close }: { own: string; close: () => void }) {
         toastError(error);
       });
   };
-  if (job === null) return <Form own={own} start={start} close={close} />;
+  if (job === null) return <ExportForm own={own} start={start} close={close} />;
   if (job.written !== undefined && job.written !== null)
-    return <Saved id={job.id} written={job.written} close={close} />;
+    return <SaveBundle id={job.id} written={job.written} close={close} />;
   return (
     <div role="status">
       <Progress value={100} animated aria-label={t.bundles.writing} size="sm" />
@@ -76,10 +76,10 @@ function Steps({ own, close }: { own: string; close: () => void }) {
   );
 }
 
-function Form({ own, start, close }: { own: string; start: (wish: BundleWish) => void; close: () => void }) {
+function ExportForm({ own, start, close }: { own: string; start: (request: BundleWish) => void; close: () => void }) {
   const t = useText();
   const devices = useQuery(queries.devices());
-  const [reader, setReader] = useState('');
+  const [recipient, setRecipient] = useState('');
   const [commits, setCommits] = useState<BundleCommits>('lacking');
   const [files, setFiles] = useState(true);
   const [size, setSize] = useState<(typeof sizes)[number]>('0');
@@ -87,7 +87,7 @@ function Form({ own, start, close }: { own: string; start: (wish: BundleWish) =>
     event.preventDefault();
     start({
       commits,
-      ...(reader === '' ? {} : { for: reader }),
+      ...(recipient === '' ? {} : { for: recipient }),
       ...(files ? {} : { noFiles: true }),
       ...(size === '0' ? {} : { partBytes: Number(size) }),
     });
@@ -107,9 +107,9 @@ function Form({ own, start, close }: { own: string; start: (wish: BundleWish) =>
                 : `${device.name} · ${device.person.title}`,
           })),
         ]}
-        value={reader}
+        value={recipient}
         onChange={(next) => {
-          setReader(next ?? '');
+          setRecipient(next ?? '');
         }}
         allowDeselect={false}
         data-autofocus
@@ -120,11 +120,11 @@ function Form({ own, start, close }: { own: string; start: (wish: BundleWish) =>
         description={t.bundles.commitsHint}
         value={commits}
         onChange={(next) => {
-          setCommits(commitChoices.find((one) => one === next) ?? 'lacking');
+          setCommits(commitChoices.find((option) => option === next) ?? 'lacking');
         }}
       >
-        {commitChoices.map((one) => (
-          <Radio key={one} value={one} mt="xs" label={t.bundles.commits[one]} />
+        {commitChoices.map((option) => (
+          <Radio key={option} value={option} mt="xs" label={t.bundles.commits[option]} />
         ))}
       </Radio.Group>
       <Checkbox
@@ -139,10 +139,10 @@ function Form({ own, start, close }: { own: string; start: (wish: BundleWish) =>
         mt="md"
         label={t.bundles.partSize}
         description={t.bundles.sizeHint}
-        data={sizes.map((one) => ({ value: one, label: t.bundles.sizes[one] }))}
+        data={sizes.map((option) => ({ value: option, label: t.bundles.sizes[option] }))}
         value={size}
         onChange={(next) => {
-          setSize(sizes.find((one) => one === next) ?? '0');
+          setSize(sizes.find((option) => option === next) ?? '0');
         }}
         allowDeselect={false}
       />
@@ -156,7 +156,7 @@ function Form({ own, start, close }: { own: string; start: (wish: BundleWish) =>
   );
 }
 
-function Saved({ id, written, close }: { id: string; written: BundleWritten; close: () => void }) {
+function SaveBundle({ id, written, close }: { id: string; written: BundleWritten; close: () => void }) {
   const t = useText();
   const language = useLanguage();
   const [busy, setBusy] = useState(false);
@@ -169,9 +169,9 @@ function Saved({ id, written, close }: { id: string; written: BundleWritten; clo
       { title: t.bundles.writeTitle, name, kind: t.bundles.kind, extensions: [] },
       parts.map((_, i) => api.bundlePartUrl(id, i + 1)),
     )
-      .then((where) => {
-        if (where === null) return;
-        toast({ tone: 'good', sentence: t.bundles.saved(where) });
+      .then((savedPath) => {
+        if (savedPath === null) return;
+        toast({ tone: 'good', sentence: t.bundles.saved(savedPath) });
         close();
       }, toastError)
       .finally(() => {

@@ -8,7 +8,7 @@ import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import classes from './clusterHealth.module.css';
 
-interface FaultsProps {
+interface FailedChecksProps {
   checks: readonly Check[];
   mayManage: boolean;
   makesKeys: boolean;
@@ -17,25 +17,25 @@ interface FaultsProps {
   lookAgain: () => void;
 }
 
-/** What somebody has read and can do nothing more about here: it is not said again until Holdfast is opened anew. */
-const read = createStore<readonly string[]>([]);
+/** The messages that the user has acknowledged. They stay hidden until Holdfast is restarted. */
+const acknowledgedStore = createStore<readonly string[]>([]);
 
-/** What needs somebody: each has one sentence and one button. Nothing where all is well. */
-export function Faults({ checks, mayManage, makesKeys, go, open, lookAgain }: FaultsProps) {
+/** Lists the failed health checks, each with a message and one remedy button. Renders nothing if there are none. */
+export function Faults({ checks, mayManage, makesKeys, go, open, lookAgain }: FailedChecksProps) {
   const t = useText();
   const navigate = useNavigate();
-  const known = useStore(read);
-  const bad = checks.filter((check) => !check.ok && !known.includes(check.sentence));
-  if (bad.length === 0) return null;
+  const acknowledged = useStore(acknowledgedStore);
+  const failed = checks.filter((check) => !check.ok && !acknowledged.includes(check.sentence));
+  if (failed.length === 0) return null;
   const copy = (check: Check) => {
     navigator.clipboard.writeText(`${check.sentence} (${check.name})`).then(() => {
       toast({ tone: 'good', sentence: t.care.copied });
     }, toastError);
   };
-  const act: Record<Remedy, (check: Check) => void> = {
+  const remedyActions: Record<Remedy, (check: Check) => void> = {
     again: lookAgain,
     understood: (check) => {
-      read.set((before) => [...before, check.sentence]);
+      acknowledgedStore.set((before) => [...before, check.sentence]);
     },
     sync: lookAgain,
     copy,
@@ -62,17 +62,17 @@ export function Faults({ checks, mayManage, makesKeys, go, open, lookAgain }: Fa
       open('key');
     },
   };
-  const remedy = (check: Check): Remedy => {
+  const permittedRemedy = (check: Check): Remedy => {
     const wanted = remedyOf(check.name);
     return (wanted === 'backup' && !mayManage) || (wanted === 'key' && !(mayManage && makesKeys)) ? 'nodes' : wanted;
   };
   return (
     <section aria-label={t.care.needs} className={classes.faults}>
       <ul>
-        {bad.map((check, i) => {
+        {failed.map((check, i) => {
           const sentence = t.errors.said(check.name, check.sentence);
-          const way = remedy(check);
-          const words = way === 'again' ? t.care.lookAgain : t.remedies[way];
+          const remedy = permittedRemedy(check);
+          const label = remedy === 'again' ? t.care.lookAgain : t.remedies[remedy];
           return (
             <li key={`${check.name}-${String(i)}`}>
               <IconAlertTriangle size={16} stroke={1.5} aria-hidden />
@@ -81,11 +81,11 @@ export function Faults({ checks, mayManage, makesKeys, go, open, lookAgain }: Fa
                 size="compact-sm"
                 variant="default"
                 onClick={() => {
-                  act[way](check);
+                  remedyActions[remedy](check);
                 }}
-                aria-label={`${words}: ${sentence}`}
+                aria-label={`${label}: ${sentence}`}
               >
-                {words}
+                {label}
               </Button>
             </li>
           );

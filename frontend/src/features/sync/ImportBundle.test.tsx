@@ -38,13 +38,13 @@ const taken = (part: Partial<BundleTaken> = {}): BundleTaken => ({
 });
 const en = textsIn('en');
 
-describe('what people are told of a bundle', () => {
-  it('names the person before the device, and the device by its id where it has no name', () => {
+describe('bundle descriptions', () => {
+  it('name the person and the device, or the device id if it has no name', () => {
     expect(nameOf(info({ person: { id: 'p', title: 'Ana', kind: 'person' } }))).toBe('Ana (ana-laptop)');
     expect(nameOf(info({ device: { id: '0123456789', name: '' } }))).toBe('01234567');
   });
 
-  it('sums up over the spaces, which people do not know', () => {
+  it('sum the counts over all spaces', () => {
     const space = { space: 'org', generation: '1', waiting: 2, agreed: 0, whole: false, incomplete: false };
     expect(contentTexts(en, [space, { ...space, space: 'site/LYO', waiting: 1, agreed: 4 }], 1)).toEqual([
       '3 changes that wait',
@@ -70,14 +70,14 @@ describe('what people are told of a bundle', () => {
     });
   });
 
-  it('says that nothing changed only when nothing is missing and nothing was left out', () => {
+  it('report no news only if nothing is missing or was skipped', () => {
     expect(outcomeOf(en, info({ changed: false })).nothingNew).toBe(true);
     expect(outcomeOf(en, info({ changed: false, missing: [2] })).nothingNew).toBe(false);
     expect(outcomeOf(en, info({ changed: false, taken: [taken({ left: 1 })] })).nothingNew).toBe(false);
     expect(outcomeOf(en, info({ changed: false, trouble: { code: 'c', sentence: 's' } })).nothingNew).toBe(false);
   });
 
-  it('gives every reason in German', () => {
+  it('translate the reasons into German', () => {
     const recovered = {
       code: 'generation_behind',
       sentence:
@@ -88,7 +88,7 @@ describe('what people are told of a bundle', () => {
     ]);
   });
 
-  it('shows what was refused, what was new and what is missing', () => {
+  it('list refused files, new edits and missing parts', () => {
     render(
       <MantineProvider>
         <Result

@@ -14,36 +14,36 @@ import { Mark } from '@/ui/badges';
 import { nameOf, outcomeOf } from './bundleText';
 import classes from './sync.module.css';
 
-/** Takes files from a stick in, and says what was new. */
+/** A dialog that imports the files of an offline bundle and reports what was new. */
 export function ReadBundle({ opened, close }: { opened: boolean; close: () => void }) {
   const t = useText();
   return (
     <Dialog opened={opened} onClose={close} title={t.bundles.readTitle} size="lg">
-      {opened && <Steps close={close} />}
+      {opened && <ImportSteps close={close} />}
     </Dialog>
   );
 }
 
-interface Busy {
+interface UploadProgress {
   sent: number;
   total: number;
 }
 
-function Steps({ close }: { close: () => void }) {
+function ImportSteps({ close }: { close: () => void }) {
   const t = useText();
   const client = useQueryClient();
-  const [busy, setBusy] = useState<Busy | null>(null);
+  const [busy, setBusy] = useState<UploadProgress | null>(null);
   const [read, setRead] = useState<BundleRead | null>(null);
-  const stop = useRef(new AbortController());
+  const abortRef = useRef(new AbortController());
   useEffect(() => {
-    const controller = stop.current;
+    const controller = abortRef.current;
     return () => {
       controller.abort();
     };
   }, []);
   const { stopped } = t.bundles;
-  const take = async (files: File[]) => {
-    const { signal } = stop.current;
+  const importFiles = async (files: File[]) => {
+    const { signal } = abortRef.current;
     const total = files.reduce((all, file) => all + file.size, 0);
     setBusy({ sent: 0, total });
     try {
@@ -63,9 +63,9 @@ function Steps({ close }: { close: () => void }) {
       void client.invalidateQueries({ queryKey: keys.incompleteBundles });
     }
   };
-  if (busy !== null) return <Going busy={busy} close={close} />;
-  const lacking = (read?.bundles ?? []).some((info) => (info.missing ?? []).length > 0);
-  const goesOn = read === null || lacking;
+  if (busy !== null) return <ImportProgress busy={busy} close={close} />;
+  const hasMissingParts = (read?.bundles ?? []).some((info) => (info.missing ?? []).length > 0);
+  const needsFiles = read === null || hasMissingParts;
   return (
     <div>
       {read === null ? <p className="muted">{t.bundles.hint}</p> : <Result read={read} />}
@@ -73,21 +73,21 @@ function Steps({ close }: { close: () => void }) {
         <FileButton
           multiple
           onChange={(files) => {
-            if (files.length > 0) take(files).catch(toastError);
+            if (files.length > 0) importFiles(files).catch(toastError);
           }}
           inputProps={{ 'aria-label': t.exchange.file }}
         >
           {(props) => (
             <Button
               {...props}
-              variant={goesOn ? 'filled' : 'default'}
+              variant={needsFiles ? 'filled' : 'default'}
               leftSection={<IconFile size={16} stroke={1.5} aria-hidden />}
             >
-              {read === null ? t.exchange.chooseFile : lacking ? t.bundles.readMissing : t.bundles.another}
+              {read === null ? t.exchange.chooseFile : hasMissingParts ? t.bundles.readMissing : t.bundles.another}
             </Button>
           )}
         </FileButton>
-        <Button variant={goesOn ? 'default' : 'filled'} onClick={close}>
+        <Button variant={needsFiles ? 'default' : 'filled'} onClick={close}>
           {t.bundles.close}
         </Button>
       </Group>
@@ -95,7 +95,7 @@ function Steps({ close }: { close: () => void }) {
   );
 }
 
-function Going({ busy, close }: { busy: Busy; close: () => void }) {
+function ImportProgress({ busy, close }: { busy: UploadProgress; close: () => void }) {
   const t = useText();
   const sent = busy.total === 0 || busy.sent >= busy.total;
   const label = sent ? t.bundles.reading : t.bundles.sending;
@@ -110,7 +110,7 @@ function Going({ busy, close }: { busy: Busy; close: () => void }) {
   );
 }
 
-/** What came of reading files: what was refused and why, then each bundle. */
+/** Shows the result of an import: the refused files with their reasons, then each bundle. */
 export function Result({ read }: { read: BundleRead }) {
   const t = useText();
   return (
@@ -127,13 +127,13 @@ export function Result({ read }: { read: BundleRead }) {
           </div>
         ))}
       {(read.bundles ?? []).map((info) => (
-        <Bundle key={info.bundle} info={info} />
+        <BundleSummary key={info.bundle} info={info} />
       ))}
     </div>
   );
 }
 
-function Bundle({ info }: { info: BundleInfo }) {
+function BundleSummary({ info }: { info: BundleInfo }) {
   const t = useText();
   const outcome = outcomeOf(t, info);
   const missing = info.missing ?? [];

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { show } from '@test/world';
 import { Arriving } from './InitialSync';
 
-describe('a first sync', () => {
+describe('the initial sync', () => {
   it.each([
     [{ records: 0, of: 100_502, perSecond: 0, secondsLeft: 0 }, '0 of 100,502 records here'],
     [
@@ -14,8 +14,8 @@ describe('a first sync', () => {
       { records: 100_502, of: 100_502, perSecond: 21_000, secondsLeft: 0 },
       'All records are here. Their history is still arriving.',
     ],
-  ])('with %j says "%s"', async (arrival, words) => {
+  ])('with %j says "%s"', async (arrival, text) => {
     await show(<Arriving of={arrival} />);
-    expect(screen.getByText(words)).toBeVisible();
+    expect(screen.getByText(text)).toBeVisible();
   });
 });

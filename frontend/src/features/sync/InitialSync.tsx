@@ -4,17 +4,17 @@ import { spanText } from '@/lib/time';
 import { useText } from '@/state/language';
 import classes from './sync.module.css';
 
-/** How far the first sync of this device is. */
+/** Shows the progress of this device's initial sync. */
 export function Arriving({ of: arrival }: { of: Arrival }) {
   const t = useText();
-  const whole = arrival.records >= arrival.of;
+  const hasAllRecords = arrival.records >= arrival.of;
   const rate =
     arrival.secondsLeft > 0 ? ` · ${t.sync.arrivalRate(arrival.perSecond, spanText(arrival.secondsLeft))}` : '';
   return (
     <div className={classes.arriving}>
       <Progress value={(100 * arrival.records) / arrival.of} aria-label={t.sync.arriving} />
-      <p>{whole ? t.sync.historyArriving : `${t.sync.arrived(arrival.records, arrival.of)}${rate}`}</p>
-      {!whole && <p className="muted">{t.sync.arrivingHint}</p>}
+      <p>{hasAllRecords ? t.sync.historyArriving : `${t.sync.arrived(arrival.records, arrival.of)}${rate}`}</p>
+      {!hasAllRecords && <p className="muted">{t.sync.arrivingHint}</p>}
     </div>
   );
 }

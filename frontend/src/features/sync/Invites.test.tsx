@@ -9,34 +9,34 @@ afterEach(() => {
 });
 
 it.each([
-  ['a desktop that decides alone makes no invite for a node, and says why', true],
-  ['a node makes one', false],
+  ['a desktop with an embedded node cannot invite a node, and explains why', true],
+  ['a site with a standalone node can invite a node', false],
 ])('%s', async (_, embedded) => {
   program({ 'GET /sync/invites': { invites: [] }, 'GET /sync': { embedded, peers: [] } });
   await show(<Invites />);
-  const make = () => screen.getByRole('button', { name: 'Make an invite' });
-  expect(make()).toBeEnabled();
+  const createButton = () => screen.getByRole('button', { name: 'Make an invite' });
+  expect(createButton()).toBeEnabled();
   await userEvent.click(await screen.findByRole('radio', { name: 'A node' }));
   if (embedded) {
     expect(await screen.findByText(/run “holdfast node”/)).toBeVisible();
-    expect(make()).toBeDisabled();
+    expect(createButton()).toBeDisabled();
   } else {
     expect(screen.queryByText(/run “holdfast node”/)).toBeNull();
-    expect(make()).toBeEnabled();
+    expect(createButton()).toBeEnabled();
   }
 });
 
-it('takes back an invite that nobody has used, and says for whom each is', async () => {
+it('withdraws an unused invite and shows whom each invite is for', async () => {
   const expires = '2026-12-22T10:00:00Z';
-  let there = [
+  let invites = [
     { id: 'a1', role: 'desktop', person: { id: 'p1', kind: 'person', title: 'Mei Lin' }, expires, used: null },
     { id: 'b2', role: 'desktop', expires, used: '2026-12-21T10:00:00Z' },
   ];
   program({
-    'GET /sync/invites': () => ({ invites: there }),
+    'GET /sync/invites': () => ({ invites }),
     'GET /sync': { embedded: false, peers: [] },
     'POST /sync/invites/a1/withdraw': () => {
-      there = there.filter((one) => one.id !== 'a1');
+      invites = invites.filter((invite) => invite.id !== 'a1');
       return {};
     },
   });

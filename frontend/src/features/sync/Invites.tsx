@@ -14,28 +14,28 @@ import { Empty, Loaded } from '@/ui/states';
 import { WholeNumberInput } from '@/ui/inputs/NumberInputs';
 import classes from './sync.module.css';
 
-const hoursAtFirst = 24;
-const hoursMax = 720;
+const defaultHours = 24;
+const maxHours = 720;
 
-/** Lets another device join, by text or picture. */
+/** Creates invites with which other devices join, as text or a QR code, and lists or withdraws existing ones. */
 export function Invites() {
   const t = useText();
   const client = useQueryClient();
   const query = useQuery(queries.invites());
   const embedded = useQuery(queries.sync()).data?.embedded === true;
   const [role, setRole] = useState<'desktop' | 'node'>('desktop');
-  const [hours, setHours] = useState(hoursAtFirst);
+  const [hours, setHours] = useState(defaultHours);
   const [person, setPerson] = useState<{ id: string; name: string } | null>(null);
-  const [made, setMade] = useState<Invite | null>(null);
+  const [created, setCreated] = useState<Invite | null>(null);
   const [busy, setBusy] = useState(false);
-  const lonely = role === 'node' && embedded;
-  const make = (event: SubmitEvent<HTMLFormElement>) => {
+  const cannotInviteNode = role === 'node' && embedded;
+  const createInvite = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
     setBusy(true);
     api
       .invite({ role, hours, ...(person === null || role === 'node' ? {} : { person: person.id }) })
       .then((invite) => {
-        setMade(invite);
+        setCreated(invite);
         void client.invalidateQueries({ queryKey: keys.invites });
       }, toastError)
       .finally(() => {
@@ -46,14 +46,14 @@ export function Invites() {
     api
       .withdrawInvite(id)
       .then(() => {
-        // Its text must not be handed on any more.
-        setMade((shown) => (shown?.id === id ? null : shown));
+        // Hides the withdrawn invite's text so that it is not passed on.
+        setCreated((shown) => (shown?.id === id ? null : shown));
       }, toastError)
       .finally(() => void client.invalidateQueries({ queryKey: keys.invites }));
   };
   return (
     <>
-      <form className={classes.form} onSubmit={make} aria-label={t.sync.invite}>
+      <form className={classes.form} onSubmit={createInvite} aria-label={t.sync.invite}>
         <div>
           <div className={classes.label} aria-hidden>
             {t.sync.inviteRole}
@@ -84,7 +84,7 @@ export function Invites() {
         )}
         <WholeNumberInput
           label={t.sync.inviteHours}
-          upTo={hoursMax}
+          upTo={maxHours}
           required
           withAsterisk={false}
           value={hours}
@@ -93,20 +93,20 @@ export function Invites() {
           }}
           w={150}
         />
-        <Button type="submit" loading={busy} disabled={lonely}>
+        <Button type="submit" loading={busy} disabled={cannotInviteNode}>
           {t.sync.make}
         </Button>
       </form>
-      {lonely && (
+      {cannotInviteNode && (
         <p className={`${classes.warn ?? ''} ${classes.said ?? ''}`} role="status">
           {t.sync.takesNoNodes}
         </p>
       )}
-      {made !== null && (
-        <Made
-          invite={made}
+      {created !== null && (
+        <CreatedInvite
+          invite={created}
           close={() => {
-            setMade(null);
+            setCreated(null);
           }}
         />
       )}
@@ -165,7 +165,7 @@ export function Invites() {
   );
 }
 
-function Made({ invite, close }: { invite: Invite; close: () => void }) {
+function CreatedInvite({ invite, close }: { invite: Invite; close: () => void }) {
   const t = useText();
   const text = invite.text ?? '';
   return (

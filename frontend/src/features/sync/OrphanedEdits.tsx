@@ -11,23 +11,23 @@ import { Ago } from '@/ui/RelativeTime';
 import { ConfirmButton } from '@/ui/ConfirmButton';
 import classes from '@/records/fields/property.module.css';
 
-/** Changes that wait for a record which nobody makes, by that record. */
+/** Groups the edits that wait for a missing record by that record. */
 export function byLackedRecord(edits: readonly WaitingEdit[]): WaitingEdit[][] {
   const groups = new Map<string, WaitingEdit[]>();
   for (const edit of edits) {
-    const [lacked] = edit.lacks;
-    if (lacked !== undefined) groups.set(lacked, [...(groups.get(lacked) ?? []), edit]);
+    const [missingRecord] = edit.lacks;
+    if (missingRecord !== undefined) groups.set(missingRecord, [...(groups.get(missingRecord) ?? []), edit]);
   }
   return [...groups.values()];
 }
 
-/** Why changes wait that would wait for ever, what was typed, and the way to let go of them. */
+/** Explains that edits wait for a record that will never arrive, shows their text, and offers to discard them. */
 export function Gone({ edits, behind }: { edits: WaitingEdit[]; behind: number }) {
   const t = useText();
   const client = useQueryClient();
   const title = t.waiting.goneTitle(edits.length);
-  const typed = edits.flatMap((edit) => edit.texts.map((one) => one.text)).join('\n\n');
-  const giveUp = () => {
+  const enteredText = edits.flatMap((edit) => edit.texts.map((entry) => entry.text)).join('\n\n');
+  const discard = () => {
     api.discardEdits(edits.map((edit) => edit.edit)).then(() => {
       toast({ tone: 'good', sentence: t.waiting.givenUp });
       return client.invalidateQueries({ queryKey: keys.syncAll });
@@ -48,10 +48,10 @@ export function Gone({ edits, behind }: { edits: WaitingEdit[]; behind: number }
             {actionLabel(t, edit.action)} · {t.ticket.by(edit.by?.title ?? t.common.system)} · <Ago at={edit.at} /> ·{' '}
             {t.ticket.on(edit.device)}
           </div>
-          {edit.texts.map((one, i) => (
+          {edit.texts.map((entry, i) => (
             <div key={i} className={classes.parkedText}>
-              <span className={classes.heldMeta}>{fieldLabel(t, one.field, one.label)}: </span>
-              {one.text}
+              <span className={classes.heldMeta}>{fieldLabel(t, entry.field, entry.label)}: </span>
+              {entry.text}
             </div>
           ))}
         </div>
@@ -63,11 +63,11 @@ export function Gone({ edits, behind }: { edits: WaitingEdit[]; behind: number }
           label={t.waiting.giveUp}
           confirm={t.waiting.giveUpDo}
           sentence={t.waiting.giveUpAsk}
-          onConfirm={giveUp}
+          onConfirm={discard}
           about={title}
         />
-        {typed !== '' && (
-          <CopyButton value={typed}>
+        {enteredText !== '' && (
+          <CopyButton value={enteredText}>
             {({ copied, copy }) => (
               <Button size="compact-xs" variant="default" onClick={copy}>
                 {copied ? t.common.copied : t.waiting.copyText}

@@ -18,10 +18,10 @@ import { Care } from './ClusterHealth';
 import { byNearness, PeerMap } from './PeerMap';
 import classes from './sync.module.css';
 
-/** Peers in the table at first. */
-const peersStep = 25;
+/** The number of peers per page. */
+const peersPerPage = 25;
 
-/** Peers with what they hold, and the figures that administrators compare. */
+/** The sync overview: cluster health, peers, offline bundles, and each space's commit and digest for comparing devices. */
 export function Overview({
   status,
   go,
@@ -31,7 +31,7 @@ export function Overview({
 }) {
   const t = useText();
   const peers = [...(status.peers ?? [])].sort(byNearness);
-  const part = usePart(peers, peersStep);
+  const part = usePart(peers, peersPerPage);
   return (
     <div className={classes.overview}>
       <Care go={go}>
@@ -113,7 +113,7 @@ function PeerRow({ peer, paused }: { peer: Peer; paused: boolean }) {
   const t = useText();
   const client = useQueryClient();
   const navigate = useNavigate();
-  const tryNow = () => {
+  const retryNow = () => {
     api.resume().then((next) => {
       client.setQueryData(keys.sync, next);
     }, toastError);
@@ -151,7 +151,7 @@ function PeerRow({ peer, paused }: { peer: Peer; paused: boolean }) {
                 mt={4}
                 size="compact-xs"
                 variant="default"
-                onClick={tryNow}
+                onClick={retryNow}
                 aria-label={t.peerMap.tryNowFor(peer.name)}
               >
                 {t.peerMap.tryNow}

@@ -4,13 +4,13 @@ import { useText } from '@/state/language';
 import { Ago } from '@/ui/RelativeTime';
 import classes from './peerMap.module.css';
 
-/** Peers beyond this many are in the table only. */
-const shownMax = 12;
+/** Further peers appear only in the table. */
+const maxPeersShown = 12;
 
-/** This device and those it shares with, each on a line that is whole while they are connected. The table below says the same in words. */
+/** A diagram of this device and its peers, with a solid line to each connected one. The table below gives the same information as text. */
 export function PeerMap({ status }: { status: SyncStatus }) {
   const t = useText();
-  const peers = [...(status.peers ?? [])].sort(byNearness).slice(0, shownMax);
+  const peers = [...(status.peers ?? [])].sort(byNearness).slice(0, maxPeersShown);
   if (peers.length === 0) return null;
   return (
     <figure
@@ -25,34 +25,34 @@ export function PeerMap({ status }: { status: SyncStatus }) {
       <span className={classes.stem} aria-hidden />
       <ul className={classes.peers}>
         {peers.map((peer) => (
-          <Line key={peer.device} peer={peer} />
+          <PeerBranch key={peer.device} peer={peer} />
         ))}
       </ul>
     </figure>
   );
 }
 
-/** Connected ones first, nodes before desktops. */
+/** Sorts connected peers first, then nodes before desktops, then by name. */
 export function byNearness(a: Peer, b: Peer): number {
   if (a.connected !== b.connected) return a.connected ? -1 : 1;
   if (a.role !== b.role) return a.role === 'node' ? -1 : 1;
   return a.name.localeCompare(b.name, undefined, { numeric: true });
 }
 
-function Line({ peer }: { peer: Peer }) {
+function PeerBranch({ peer }: { peer: Peer }) {
   const t = useText();
-  const Picture = peer.role === 'node' ? IconServer : IconDeviceLaptop;
-  const State = peer.connected ? IconCircleCheck : IconPlugConnectedX;
+  const DeviceIcon = peer.role === 'node' ? IconServer : IconDeviceLaptop;
+  const StateIcon = peer.connected ? IconCircleCheck : IconPlugConnectedX;
   return (
     <li className={classes.line} data-connected={peer.connected}>
       <span className={classes.wire} aria-hidden />
       <span className={classes.age}>
-        <State size={14} stroke={1.5} aria-hidden />{' '}
+        <StateIcon size={14} stroke={1.5} aria-hidden />{' '}
         {peer.lastExchange === null ? t.sync.never : <Ago at={peer.lastExchange} />}
       </span>
       <span className={classes.wire} aria-hidden />
       <span className={classes.peer}>
-        <Picture size={20} stroke={1.5} aria-hidden />
+        <DeviceIcon size={20} stroke={1.5} aria-hidden />
         <b title={peer.name}>{peer.name}</b>
       </span>
     </li>

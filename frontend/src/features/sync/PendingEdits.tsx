@@ -13,16 +13,16 @@ import { Empty, Loaded } from '@/ui/states';
 import { byLackedRecord, Gone } from './OrphanedEdits';
 import classes from './sync.module.css';
 
-/** Changes that are read at a time, and how many the program lists. */
-const step = 100;
-const listedMax = 1000;
-const fieldsMax = 3;
+/** The number of edits loaded at a time, and the most that the backend lists. */
+const pageSize = 100;
+const maxListed = 1000;
+const maxFieldNames = 3;
 
-/** Changes that are saved here and not agreed yet. */
+/** Lists the tentative edits: saved on this device but not yet committed. */
 export function WaitingList({ status }: { status: SyncStatus }) {
   const t = useText();
-  const [most, setMost] = useState(step);
-  const query = useQuery(queries.tentativeEdits(most));
+  const [limit, setLimit] = useState(pageSize);
+  const query = useQuery(queries.tentativeEdits(limit));
   return (
     <Loaded query={query}>
       {({ edits, total }) =>
@@ -35,12 +35,13 @@ export function WaitingList({ status }: { status: SyncStatus }) {
                 key={group[0]?.edit}
                 edits={group}
                 behind={
-                  edits.filter((one) => one.lacks.length === 0 && group.some((held) => held.edit === one.behind)).length
+                  edits.filter((edit) => edit.lacks.length === 0 && group.some((orphan) => orphan.edit === edit.behind))
+                    .length
                 }
               />
             ))}
             <p className={classes.intro}>
-              {t.sync.waitingIntro} {whyWaiting(t, status)}
+              {t.sync.waitingIntro} {pendingReason(t, status)}
             </p>
             <table className={classes.table} aria-label={t.sync.waiting}>
               <thead>
@@ -59,7 +60,7 @@ export function WaitingList({ status }: { status: SyncStatus }) {
                     <tr key={edit.edit}>
                       <td className={classes.brief}>
                         <PendingDot /> {actionLabel(t, edit.action)}
-                        {edit.action !== 'create' && <span className="muted">{fieldsOf(t, edit)}</span>}
+                        {edit.action !== 'create' && <span className="muted">{describeFields(t, edit)}</span>}
                       </td>
                       <td>
                         <RecordLink
@@ -81,12 +82,12 @@ export function WaitingList({ status }: { status: SyncStatus }) {
               part={{
                 shown: edits,
                 all: total,
-                step,
+                step: pageSize,
                 more: () => {
-                  setMost((now) => Math.min(now + step, listedMax));
+                  setLimit((current) => Math.min(current + pageSize, maxListed));
                 },
               }}
-              last={most >= listedMax}
+              last={limit >= maxListed}
             />
           </>
         )
@@ -95,13 +96,15 @@ export function WaitingList({ status }: { status: SyncStatus }) {
   );
 }
 
-/** The fields in which something was set, to tell two changes of one ticket apart. */
-function fieldsOf(t: Catalogue, edit: WaitingEdit): string {
-  const names = [...new Set(edit.texts.map((one) => fieldLabel(t, one.field, one.label)))];
-  return names.length === 0 ? '' : `: ${names.slice(0, fieldsMax).join(', ')}${names.length > fieldsMax ? '…' : ''}`;
+/** Names the fields that an edit set, to distinguish edits of the same record. */
+function describeFields(t: Catalogue, edit: WaitingEdit): string {
+  const names = [...new Set(edit.texts.map((entry) => fieldLabel(t, entry.field, entry.label)))];
+  return names.length === 0
+    ? ''
+    : `: ${names.slice(0, maxFieldNames).join(', ')}${names.length > maxFieldNames ? '…' : ''}`;
 }
 
-function whyWaiting(t: Catalogue, status: SyncStatus): string {
+function pendingReason(t: Catalogue, status: SyncStatus): string {
   if (status.state === 'paused') return t.peerMap.why.paused;
   return status.state === 'cut_off' ? t.peerMap.why.cutOff : t.peerMap.why.agreeing;
 }

@@ -8,45 +8,48 @@ import { toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
 import { Secret } from '@/ui/Secret';
 
-/** Makes the recovery key of the site and shows it until it is said to be written down; after a reload meanwhile, `WriteDown` does. */
+/**
+ * Creates the site's recovery key and shows it until the user confirms having written it down. After a reload, `RecoverySecrets` shows it
+ * instead.
+ */
 export function MakeKey({ opened, again, close }: { opened: boolean; again: boolean; close: () => void }) {
   const t = useText();
   const client = useQueryClient();
   const [key, setKey] = useState('');
   const [busy, setBusy] = useState(false);
   const [written, setWritten] = useState(false);
-  const make = () => {
+  const createKey = () => {
     setBusy(true);
     api
       .createRecoveryKey()
-      .then((made) => {
+      .then((created) => {
         setWritten(false);
-        setKey(made.key);
+        setKey(created.key);
         return client.invalidateQueries({ queryKey: keys.clusterHealth });
       }, toastError)
       .finally(() => {
         setBusy(false);
       });
   };
-  const done = () => {
+  const confirmSaved = () => {
     api.confirmSecretsSaved().then(() => {
       setKey('');
       close();
     }, toastError);
   };
-  const shown = key !== '';
+  const hasKey = key !== '';
   return (
     <Dialog
       opened={opened}
-      onClose={shown ? done : close}
-      title={shown ? t.care.keyTitle : t.care.makeKey}
-      closeOnEscape={!shown}
-      closeOnClickOutside={!shown}
-      withCloseButton={!shown}
+      onClose={hasKey ? confirmSaved : close}
+      title={hasKey ? t.care.keyTitle : t.care.makeKey}
+      closeOnEscape={!hasKey}
+      closeOnClickOutside={!hasKey}
+      withCloseButton={!hasKey}
       size="lg"
     >
       <p className="muted">{t.care.keyWhy}</p>
-      {shown ? (
+      {hasKey ? (
         <>
           <Secret label={t.care.key} value={key} />
           <p className="muted">{t.care.keyKeep}</p>
@@ -60,7 +63,7 @@ export function MakeKey({ opened, again, close }: { opened: boolean; again: bool
             data-autofocus
           />
           <Group mt="lg">
-            <Button onClick={done} disabled={!written}>
+            <Button onClick={confirmSaved} disabled={!written}>
               {t.care.keyDone}
             </Button>
           </Group>
@@ -69,7 +72,7 @@ export function MakeKey({ opened, again, close }: { opened: boolean; again: bool
         <>
           {again && <p>{t.care.newKeySure}</p>}
           <Group mt="lg">
-            <Button onClick={make} loading={busy} data-autofocus>
+            <Button onClick={createKey} loading={busy} data-autofocus>
               {again ? t.care.newKey : t.care.makeKey}
             </Button>
             <Button variant="default" onClick={close}>

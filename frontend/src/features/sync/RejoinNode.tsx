@@ -7,21 +7,21 @@ import { toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
 import classes from './sync.module.css';
 
-/** Gives the command that makes a node which a recovery left behind a node again, with an invite in it. */
+/** Generates the command, including an invite, that lets a node left behind by a recovery rejoin the cluster. */
 export function TakeBack({ device, close }: { device: Device | null; close: () => void }) {
   const t = useText();
   return (
     <Dialog opened={device !== null} onClose={close} title={device === null ? '' : t.standing.backTitle(device.name)}>
-      {device !== null && <Steps key={device.id} device={device} close={close} />}
+      {device !== null && <RejoinSteps key={device.id} device={device} close={close} />}
     </Dialog>
   );
 }
 
-function Steps({ device, close }: { device: Device; close: () => void }) {
+function RejoinSteps({ device, close }: { device: Device; close: () => void }) {
   const t = useText();
   const [command, setCommand] = useState('');
   const [busy, setBusy] = useState(false);
-  const make = () => {
+  const createCommand = () => {
     setBusy(true);
     api
       .invite({ role: 'node' })
@@ -43,7 +43,7 @@ function Steps({ device, close }: { device: Device; close: () => void }) {
       {command !== '' && <p className={`muted ${classes.after ?? ''}`}>{t.standing.backFolder}</p>}
       <Group mt="lg">
         {command === '' ? (
-          <Button onClick={make} loading={busy} data-autofocus>
+          <Button onClick={createCommand} loading={busy} data-autofocus>
             {t.standing.backMake}
           </Button>
         ) : (

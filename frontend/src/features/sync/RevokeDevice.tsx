@@ -8,17 +8,17 @@ import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
 
-/** Asks why and how a device is shut out, and does it. */
+/** A dialog that revokes a device, asking for the reason and whether to wipe its data. */
 export function ShutOut({ device, close }: { device: Device | null; close: () => void }) {
   const t = useText();
   return (
     <Dialog opened={device !== null} onClose={close} title={device === null ? '' : t.shutOut.title(device.name)}>
-      {device !== null && <Form key={device.id} device={device} close={close} />}
+      {device !== null && <RevokeForm key={device.id} device={device} close={close} />}
     </Dialog>
   );
 }
 
-function Form({ device, close }: { device: Device; close: () => void }) {
+function RevokeForm({ device, close }: { device: Device; close: () => void }) {
   const t = useText();
   const client = useQueryClient();
   const [as, setAs] = useState<'left' | 'compromised'>('left');

@@ -18,8 +18,8 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-it('lets an administrator say for which sites a device is', async () => {
-  const asked = program({
+it("lets an administrator assign a device's sites", async () => {
+  const requests = program({
     'GET /me': { person: null, site: 'LYO', may: { 'cluster.manage': true } },
     'GET /sync/devices': { devices: [device] },
     'GET /places': {
@@ -38,12 +38,12 @@ it('lets an administrator say for which sites a device is', async () => {
   await userEvent.click(await screen.findByRole('option', { name: 'BER' }));
   await userEvent.click(screen.getByRole('button', { name: 'Save' }));
   await waitFor(() => {
-    expect(asked.find((one) => one.method === 'PUT')?.body).toEqual({ site: 'BER', sites: [] });
+    expect(requests.find((request) => request.method === 'PUT')?.body).toEqual({ site: 'BER', sites: [] });
   });
 });
 
-it('lets an administrator name a device, and leaves its sites alone', async () => {
-  const asked = program({
+it('lets an administrator rename a device without changing its sites', async () => {
+  const requests = program({
     'GET /me': { person: null, site: 'LYO', may: { 'cluster.manage': true } },
     'GET /sync/devices': { devices: [device] },
     'GET /places': { places: [] },
@@ -59,13 +59,13 @@ it('lets an administrator name a device, and leaves its sites alone', async () =
   await waitFor(() => {
     expect(screen.queryByRole('textbox', { name: 'Name' })).not.toBeInTheDocument();
   });
-  expect(asked.filter((one) => one.method === 'PUT')).toEqual([
+  expect(requests.filter((request) => request.method === 'PUT')).toEqual([
     { method: 'PUT', path: '/sync/devices/d1/name', body: { name: 'Ward 3' } },
   ]);
 });
 
-it('marks a device that was copied, until an administrator says that only one copy is left', async () => {
-  const asked = program({
+it('flags a copied device until an administrator confirms that only one copy remains', async () => {
+  const requests = program({
     'GET /me': { person: null, site: 'LYO', may: { 'device.revoke': true } },
     'GET /sync/devices': {
       devices: [
@@ -80,15 +80,15 @@ it('marks a device that was copied, until an administrator says that only one co
   expect(await screen.findAllByText('Two copies write under its name')).toHaveLength(1);
   await userEvent.click(screen.getByRole('button', { name: 'Only one copy of Desktop B is left' }));
   await waitFor(() => {
-    expect(asked.find((one) => one.method === 'POST')?.body).toEqual({
+    expect(requests.find((request) => request.method === 'POST')?.body).toEqual({
       action: 'settle_copy',
       changes: [{ op: 'set', field: 'copied', value: false, seen: ['e1'] }],
     });
   });
 });
 
-it('gives the command that takes back a node which a recovery left behind', async () => {
-  const asked = program({
+it('generates the rejoin command for a node left behind by a recovery', async () => {
+  const requests = program({
     'GET /me': { person: null, site: 'LYO', may: { 'cluster.manage': true } },
     'POST /sync/invites': { text: 'HF1-ABC', role: 'node', expires: '2026-11-22T08:00:00Z', addresses: [] },
     'GET /sync/devices': {
@@ -104,5 +104,5 @@ it('gives the command that takes back a node which a recovery left behind', asyn
   await userEvent.click(await screen.findByRole('button', { name: 'Make the command' }));
   expect(await screen.findByText('holdfast rejoin HF1-ABC')).toBeVisible();
   expect(screen.getByText(/^End Holdfast on Desktop B /)).toBeVisible();
-  expect(asked.find((one) => one.method === 'POST')?.body).toEqual({ role: 'node' });
+  expect(requests.find((request) => request.method === 'POST')?.body).toEqual({ role: 'node' });
 });

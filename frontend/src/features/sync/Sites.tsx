@@ -10,7 +10,7 @@ import { toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
 import classes from './sync.module.css';
 
-/** Asks what a device is called and for which sites it is, and says so. */
+/** A dialog that edits a device's name, home site and additional sites. */
 export function Sites({ device, close }: { device: Device | null; close: () => void }) {
   const t = useText();
   return (
@@ -28,13 +28,13 @@ function SitesForm({ device, close }: { device: Device; close: () => void }) {
   const [sites, setSites] = useState<string[]>(device.sites ?? []);
   const known = (useQuery(queries.places()).data?.places ?? []).map((place) => place.code);
   const codes = [...new Set([...known, site, ...sites].filter((code) => code !== ''))];
-  const further = sites.filter((code) => code !== site);
-  const moved = site !== device.site || further.join() !== (device.sites ?? []).join();
+  const additionalSites = sites.filter((code) => code !== site);
+  const sitesChanged = site !== device.site || additionalSites.join() !== (device.sites ?? []).join();
   const submit = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
     const steps: (() => Promise<unknown>)[] = [];
     if (name.trim() !== device.name) steps.push(() => api.renameDevice(device.id, name.trim()));
-    if (moved) steps.push(() => api.setSites(device.id, { site, sites: further }));
+    if (sitesChanged) steps.push(() => api.setSites(device.id, { site, sites: additionalSites }));
     steps
       .reduce<Promise<unknown>>((before, step) => before.then(step), Promise.resolve())
       .then(() => {
@@ -76,7 +76,7 @@ function SitesForm({ device, close }: { device: Device; close: () => void }) {
         maxTags={7}
         onChange={setSites}
       />
-      {moved && <p className={`muted ${classes.after ?? ''}`}>{t.standing.effect}</p>}
+      {sitesChanged && <p className={`muted ${classes.after ?? ''}`}>{t.standing.effect}</p>}
       <Group mt="lg">
         <Button type="submit" disabled={site === '' || name.trim() === ''}>
           {t.standing.act}
@@ -89,7 +89,7 @@ function SitesForm({ device, close }: { device: Device; close: () => void }) {
   );
 }
 
-/** Asks where a node is reached from now on, and tells the group. */
+/** A dialog that changes a node's address in the Raft cluster. */
 export function MemberAddress({ member, close }: { member: Member | null; close: () => void }) {
   const t = useText();
   return (

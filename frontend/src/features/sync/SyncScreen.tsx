@@ -23,7 +23,7 @@ export function readSyncTab(text: string): SyncTab {
   return tabs.find((tab) => tab === text) ?? 'overview';
 }
 
-/** How sharing goes, with whom, and what waits for whom. */
+/** The sync screen: the current status, and tabs for peers, pending edits, conflicts, devices, nodes and invites. */
 export function SyncScreen({ tab, onTab }: { tab: SyncTab; onTab: (tab: SyncTab) => void }) {
   const t = useText();
   const query = useQuery(queries.sync());
@@ -36,7 +36,7 @@ export function SyncScreen({ tab, onTab }: { tab: SyncTab; onTab: (tab: SyncTab)
       <Loaded query={query}>
         {(status) => (
           <>
-            <Sentence
+            <StatusLine
               status={status}
               decide={
                 tab === 'decisions'
@@ -54,10 +54,10 @@ export function SyncScreen({ tab, onTab }: { tab: SyncTab; onTab: (tab: SyncTab)
               }}
             >
               <Tabs.List mb="md" aria-label={t.sync.tabs}>
-                {tabs.map((one) => (
-                  <Tabs.Tab key={one} value={one}>
-                    {t.sync[one]}
-                    {(counts[one] ?? 0) > 0 ? ` (${String(counts[one])})` : ''}
+                {tabs.map((name) => (
+                  <Tabs.Tab key={name} value={name}>
+                    {t.sync[name]}
+                    {(counts[name] ?? 0) > 0 ? ` (${String(counts[name])})` : ''}
                   </Tabs.Tab>
                 ))}
               </Tabs.List>
@@ -87,8 +87,8 @@ export function SyncScreen({ tab, onTab }: { tab: SyncTab; onTab: (tab: SyncTab)
   );
 }
 
-/** How it stands, and the way to what waits for a person unless that is shown already. */
-function Sentence({ status, decide }: { status: SyncStatus; decide: (() => void) | undefined }) {
+/** Shows the sync status and the "work offline" switch, with a button to the conflicts unless that tab is already open. */
+function StatusLine({ status, decide }: { status: SyncStatus; decide: (() => void) | undefined }) {
   const t = useText();
   const client = useQueryClient();
   const paused = status.state === 'paused';

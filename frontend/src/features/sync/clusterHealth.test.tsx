@@ -5,7 +5,7 @@ import { problem, program, show } from '@test/world';
 import type { Care as Facts } from '@/bridge/api.gen';
 import { Care } from './ClusterHealth';
 
-const facts = (part: Partial<Facts> = {}): Facts => ({
+const facts = (overrides: Partial<Facts> = {}): Facts => ({
   recoveries: [],
   recoveryKey: '2026-03-01T08:00:00Z',
   makesKeys: true,
@@ -13,7 +13,7 @@ const facts = (part: Partial<Facts> = {}): Facts => ({
   backupFile: '/mnt/new.age',
   node: true,
   checks: [],
-  ...part,
+  ...overrides,
 });
 const members = {
   members: [
@@ -26,7 +26,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-describe('what brings a site back', () => {
+describe('cluster health', () => {
   it('names nodes, leader, recoveries, key and backup without jargon', async () => {
     program({
       'GET /sync/care': facts({
@@ -46,18 +46,18 @@ describe('what brings a site back', () => {
       },
     });
     await show(<Care go={() => {}} />);
-    const part = await screen.findByRole('region', { name: 'If the worst happens' });
+    const section = await screen.findByRole('region', { name: 'If the worst happens' });
     await waitFor(() => {
-      expect(part).toHaveTextContent('1 of 2 nodes answer · N1 leads');
+      expect(section).toHaveTextContent('1 of 2 nodes answer · N1 leads');
     });
-    expect(part).toHaveTextContent(/Twice, last .* from N1/);
-    expect(part).toHaveTextContent('None was made on this device');
+    expect(section).toHaveTextContent(/Twice, last .* from N1/);
+    expect(section).toHaveTextContent('None was made on this device');
     const row = within(await screen.findByRole('table', { name: 'Other numbers since then' })).getAllByRole('row')[1];
     expect(row).toHaveTextContent('INC-LYO-00007INC-LYO-00012VPN drops');
     expect(screen.queryByRole('region', { name: 'Needs somebody' })).toBeNull();
   });
 
-  it('gives each fault one sentence and one button, in German too', async () => {
+  it('shows each failed check with one message and one button, in German', async () => {
     const go = vi.fn();
     program({
       'GET /sync/care': facts({
@@ -76,28 +76,28 @@ describe('what brings a site back', () => {
       'GET /sync/renumbered': { records: [] },
     });
     await show(<Care go={go} />, { language: 'de' });
-    const part = await screen.findByRole('region', { name: 'Braucht jemanden' });
-    const rows = within(part).getAllByRole('listitem');
+    const section = await screen.findByRole('region', { name: 'Braucht jemanden' });
+    const rows = within(section).getAllByRole('listitem');
     expect(rows).toHaveLength(2);
     expect(rows[0]).toHaveTextContent('Der Knoten N2 antwortet nicht.');
     expect(rows[1]).toHaveTextContent('Das letzte Backup ist 12 Tage alt. Machen Sie ein neues.');
     for (const row of rows) expect(within(row).getAllByRole('button')).toHaveLength(1);
-    await userEvent.click(within(part).getByRole('button', { name: /^Knoten ansehen/ }));
+    await userEvent.click(within(section).getByRole('button', { name: /^Knoten ansehen/ }));
     expect(go).toHaveBeenCalledWith('members');
   });
 
-  it('says that nothing is wrong, or how much is', async () => {
+  it('reports when all checks pass', async () => {
     program({
       'GET /sync/care': facts({ checks: [{ name: 'clock', ok: true, sentence: 'Fine.' }] }),
       'GET /sync/members': members,
       'GET /sync/renumbered': { records: [] },
     });
     await show(<Care go={() => {}} />);
-    const part = await screen.findByRole('region', { name: 'If the worst happens' });
-    expect(await within(part).findByText('This device found nothing wrong.')).toBeVisible();
+    const section = await screen.findByRole('region', { name: 'If the worst happens' });
+    expect(await within(section).findByText('This device found nothing wrong.')).toBeVisible();
   });
 
-  it('does not call a node well that the site went on without', async () => {
+  it('counts being left behind by a recovery as a problem', async () => {
     program({
       'GET /sync/care': facts(),
       'GET /sync': { state: 'up_to_date', leftBehind: true },
@@ -105,11 +105,11 @@ describe('what brings a site back', () => {
       'GET /sync/renumbered': { records: [] },
     });
     await show(<Care go={() => {}} />);
-    const part = await screen.findByRole('region', { name: 'If the worst happens' });
-    expect(await within(part).findByText('1 thing needs somebody: see above.')).toBeVisible();
+    const section = await screen.findByRole('region', { name: 'If the worst happens' });
+    expect(await within(section).findByText('1 thing needs somebody: see above.')).toBeVisible();
   });
 
-  it('does not repeat what somebody has read and cannot mend here', async () => {
+  it('hides a warning once it is acknowledged', async () => {
     const folder =
       "The data folder /mnt/files is on a network drive. Holdfast may lose work there when the network fails; move it to this computer's own disk.";
     program({
@@ -122,7 +122,7 @@ describe('what brings a site back', () => {
     expect(screen.queryByText(folder)).toBeNull();
   });
 
-  it('leads from changes that need a newer version to what waits', async () => {
+  it('links from edits that need a newer version to the pending edits', async () => {
     const go = vi.fn();
     program({
       'GET /sync/care': facts({
@@ -140,13 +140,13 @@ describe('what brings a site back', () => {
       'GET /sync/renumbered': { records: [] },
     });
     await show(<Care go={go} />, { language: 'de' });
-    const part = await screen.findByRole('region', { name: 'Braucht jemanden' });
-    expect(part).toHaveTextContent('Einige Änderungen stammen von einem neueren Holdfast');
-    await userEvent.click(within(part).getByRole('button', { name: /^Wartendes ansehen/ }));
+    const section = await screen.findByRole('region', { name: 'Braucht jemanden' });
+    expect(section).toHaveTextContent('Einige Änderungen stammen von einem neueren Holdfast');
+    await userEvent.click(within(section).getByRole('button', { name: /^Wartendes ansehen/ }));
     expect(go).toHaveBeenCalledWith('waiting');
   });
 
-  it('tells an administrator which device was copied, and leads to the devices', async () => {
+  it('names a copied device and links to the device list', async () => {
     const go = vi.fn();
     program({
       'GET /sync/care': facts({
@@ -164,15 +164,15 @@ describe('what brings a site back', () => {
       'GET /sync/renumbered': { records: [] },
     });
     await show(<Care go={go} />, { language: 'de' });
-    const part = await screen.findByRole('region', { name: 'Braucht jemanden' });
-    expect(part).toHaveTextContent('Zwei Kopien des Geräts Laptop 7 haben unter einem Namen geschrieben.');
-    await userEvent.click(within(part).getByRole('button', { name: /^Geräte ansehen/ }));
+    const section = await screen.findByRole('region', { name: 'Braucht jemanden' });
+    expect(section).toHaveTextContent('Zwei Kopien des Geräts Laptop 7 haben unter einem Namen geschrieben.');
+    await userEvent.click(within(section).getByRole('button', { name: /^Geräte ansehen/ }));
     expect(go).toHaveBeenCalledWith('devices');
   });
 
-  it('writes a backup where the person says, and keeps the form when that fails', async () => {
+  it('writes a backup to the chosen path, and keeps the form open on failure', async () => {
     let full = true;
-    const asked = program({
+    const requests = program({
       'GET /sync/care': facts({
         checks: [{ name: 'backup', ok: false, sentence: 'No backup was ever made here. Make one on another disk.' }],
       }),
@@ -190,7 +190,7 @@ describe('what brings a site back', () => {
     expect(file).toHaveValue('/mnt/new.age');
     await userEvent.type(file, '.2{Enter}');
     await waitFor(() => {
-      expect(asked.at(-1)?.path).toBe('/sync/backup');
+      expect(requests.at(-1)?.path).toBe('/sync/backup');
     });
     expect(file).toHaveValue('/mnt/new.age.2');
     full = false;
@@ -201,7 +201,7 @@ describe('what brings a site back', () => {
     expect(await within(dialog).findByText('Written and proven: 2.1 MB, 1 attached file.')).toBeVisible();
   });
 
-  it('shows a recovery key once, until it is written down', async () => {
+  it('shows a new recovery key until it is confirmed as written down', async () => {
     program({
       'GET /sync/care': facts({ recoveryKey: null }),
       'GET /sync/members': members,

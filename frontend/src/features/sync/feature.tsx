@@ -40,17 +40,17 @@ export const sync: Feature = {
       icon: IconCloudNetwork,
       key: 's',
       lower: true,
-      badge: Decisions,
+      badge: ConflictCount,
     },
   ],
-  screens: [{ path: '/sync', show: Sync }],
+  screens: [{ path: '/sync', show: SyncRoute }],
 };
 
-function Decisions() {
+function ConflictCount() {
   return <PlaceCount of={useQuery(queries.sync()).data?.decisions} />;
 }
 
-function Sync({ search, setSearch }: ScreenProps) {
+function SyncRoute({ search, setSearch }: ScreenProps) {
   return (
     <SyncScreen
       tab={readSyncTab(wordOf(search['tab']))}

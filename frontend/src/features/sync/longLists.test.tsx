@@ -8,19 +8,19 @@ import { Devices } from './Devices';
 import { Overview } from './Overview';
 import { WaitingList } from './PendingEdits';
 
-const many = <T,>(n: number, one: (i: number) => T): T[] => Array.from({ length: n }, (_, i) => one(i));
-const rowsOf = (name: string) => within(screen.getByRole('table', { name })).getAllByRole('row').length - 1;
+const times = <T,>(n: number, create: (i: number) => T): T[] => Array.from({ length: n }, (_, i) => create(i));
+const rowCount = (name: string) => within(screen.getByRole('table', { name })).getAllByRole('row').length - 1;
 
 afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-describe('long lists of Sync', () => {
-  it('shows hundreds of devices in parts, and finds one by its person', async () => {
+describe('long lists on the sync screen', () => {
+  it('pages hundreds of devices and finds them by person', async () => {
     program({
       'GET /me': { person: ana, site: 'LYO', may: {} },
       'GET /sync/devices': {
-        devices: many(300, (i): Device => ({
+        devices: times(300, (i): Device => ({
           id: `d${String(i)}`,
           name: `Laptop ${String(i)}`,
           role: 'desktop',
@@ -34,17 +34,17 @@ describe('long lists of Sync', () => {
     });
     await show(<Devices own="d0" />);
     expect(await screen.findByText('50 of 300 shown.', { exact: false })).toBeVisible();
-    expect(rowsOf('Devices')).toBe(50);
+    expect(rowCount('Devices')).toBe(50);
     await userEvent.click(screen.getByRole('button', { name: 'Show 50 more' }));
-    expect(rowsOf('Devices')).toBe(100);
+    expect(rowCount('Devices')).toBe(100);
     await userEvent.type(screen.getByRole('searchbox', { name: 'Find by device, person or site' }), 'person 29');
-    expect(rowsOf('Devices')).toBe(11); // 29 and 290 to 299
+    expect(rowCount('Devices')).toBe(11); // 29 and 290 to 299
     expect(screen.queryByRole('button', { name: /^Show / })).toBeNull();
     await userEvent.type(screen.getByRole('searchbox'), ' nobody');
     expect(screen.getByText('Nothing found')).toBeVisible();
   });
 
-  it('asks for more of what waits only when somebody wants to see it', async () => {
+  it('loads more pending edits only on request', async () => {
     const edit = (i: number): WaitingEdit => ({
       edit: `e${String(i)}`,
       record: { id: 'r', kind: 'incident', title: 'VPN drops' },
@@ -56,23 +56,23 @@ describe('long lists of Sync', () => {
       newer: false,
       lacks: [],
     });
-    const asked: string[] = [];
+    const requestedUrls: string[] = [];
     vi.stubGlobal('fetch', (address: string) => {
-      asked.push(address);
+      requestedUrls.push(address);
       const limit = Number(new URL(address, 'http://localhost').searchParams.get('limit'));
-      return Promise.resolve(new Response(JSON.stringify({ edits: many(Math.min(limit, 500), edit), total: 500 })));
+      return Promise.resolve(new Response(JSON.stringify({ edits: times(Math.min(limit, 500), edit), total: 500 })));
     });
     await show(<WaitingList status={{ state: 'waiting' } as SyncStatus} />);
     expect(await screen.findByText('100 of 500 shown.', { exact: false })).toBeVisible();
     expect(within(screen.getByRole('table', { name: 'Waiting' })).getAllByRole('row')[1]).toHaveTextContent(/: Title/);
     await userEvent.click(screen.getByRole('button', { name: 'Show 100 more' }));
     expect(await screen.findByText('200 of 500 shown.', { exact: false })).toBeVisible();
-    expect(rowsOf('Waiting')).toBe(200);
-    expect(asked.filter((address) => address.includes('limit=200'))).toHaveLength(1);
+    expect(rowCount('Waiting')).toBe(200);
+    expect(requestedUrls.filter((address) => address.includes('limit=200'))).toHaveLength(1);
   });
 
-  it('shows hundreds of decisions in parts', async () => {
-    const held = (value: string) => ({
+  it('pages hundreds of conflicts', async () => {
+    const version = (value: string) => ({
       edit: value,
       value,
       display: value,
@@ -86,12 +86,12 @@ describe('long lists of Sync', () => {
       label: 'Title',
       type: 'text',
       rule: 'register',
-      shown: held('a'),
-      others: [held('b')],
+      shown: version('a'),
+      others: [version('b')],
       seen: [],
       mine: true,
     });
-    program({ 'GET /conflicts': { conflicts: many(200, conflict), parked: [], total: 200 } });
+    program({ 'GET /conflicts': { conflicts: times(200, conflict), parked: [], total: 200 } });
     await show(<Decisions />);
     expect(await screen.findByText('20 of 200 shown.', { exact: false })).toBeVisible();
     expect(screen.getAllByRole('article')).toHaveLength(20);
@@ -99,7 +99,7 @@ describe('long lists of Sync', () => {
     expect(screen.getAllByRole('article')).toHaveLength(40);
   });
 
-  it('says of a peer that is away nothing that nobody can know', async () => {
+  it('does not claim to know what a disconnected peer has', async () => {
     program({});
     const peer = (name: string, part: Partial<Peer>): Peer => ({
       device: name,

@@ -24,14 +24,17 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-describe('changes that wait', () => {
-  it('says of what waits for ever why, shows its text, and lets go of it', async () => {
-    const gone = { record: { id: 'g', kind: '', title: '' } as unknown as WaitingEdit['record'], lacks: ['g'] };
-    const asked = program({
+describe('pending edits', () => {
+  it('explains orphaned edits, shows their text and discards them', async () => {
+    const orphaned = { record: { id: 'g', kind: '', title: '' } as unknown as WaitingEdit['record'], lacks: ['g'] };
+    const requests = program({
       'GET /sync/waiting': {
         edits: [
-          edit('a', { ...gone, texts: [{ field: 'description', label: 'description', text: 'Typed for nothing?' }] }),
-          edit('b', { ...gone, behind: 'a' }),
+          edit('a', {
+            ...orphaned,
+            texts: [{ field: 'description', label: 'description', text: 'Typed for nothing?' }],
+          }),
+          edit('b', { ...orphaned, behind: 'a' }),
           edit('c', { behind: 'a' }),
         ],
         total: 3,
@@ -43,18 +46,18 @@ describe('changes that wait', () => {
     expect(card).toHaveTextContent('Typed for nothing?');
     expect(card).toHaveTextContent('1 later change waits behind it.');
     const rows = within(screen.getByRole('table', { name: 'Waiting' })).getAllByRole('row');
-    expect(rows).toHaveLength(2); // the first names the columns
+    expect(rows).toHaveLength(2); // Includes the header row.
     expect(rows[1]).toHaveTextContent('Waits behind an earlier change of the same device.');
     await userEvent.click(within(card).getByRole('button', { name: /^Give up/ }));
-    expect(asked.filter((one) => one.method === 'POST')).toEqual([]);
+    expect(requests.filter((request) => request.method === 'POST')).toEqual([]);
     await userEvent.keyboard('{Enter}');
     await waitFor(() => {
-      expect(asked.find((one) => one.method === 'POST')?.body).toEqual({ edits: ['a', 'b'] });
+      expect(requests.find((request) => request.method === 'POST')?.body).toEqual({ edits: ['a', 'b'] });
     });
   });
 });
 
-describe('a change that could not be applied', () => {
+describe('a parked edit', () => {
   const parked: Parked = {
     edit: 'p1',
     record: { id: 'r', kind: 'incident', title: 'VPN drops', number: 'INC-LYO-00001' },
@@ -68,8 +71,8 @@ describe('a change that could not be applied', () => {
     kept: false,
   };
 
-  it('is tried again, kept as a note, or opened to change it', async () => {
-    const asked = program({
+  it('can be retried, kept as a note or opened for editing', async () => {
+    const requests = program({
       'GET /conflicts': { conflicts: [], parked: [parked], total: 1 },
       'POST /sync/retry': parked.record,
       'POST /tickets/r/note': {},
@@ -81,22 +84,24 @@ describe('a change that could not be applied', () => {
     expect(within(card).getByRole('link', { name: 'Change and send' })).toHaveAttribute('href', '/tickets/r');
     await userEvent.click(within(card).getByRole('button', { name: 'Try again' }));
     await waitFor(() => {
-      expect(asked.find((one) => one.path === '/sync/retry')?.body).toEqual({ edit: 'p1' });
+      expect(requests.find((request) => request.path === '/sync/retry')?.body).toEqual({ edit: 'p1' });
     });
     await waitFor(() => {
       expect(within(card).getByRole('button', { name: 'Keep as a note' })).toBeEnabled();
     });
     await userEvent.click(within(card).getByRole('button', { name: 'Keep as a note' }));
     await waitFor(() => {
-      expect(asked.find((one) => one.path === '/records/r/changes')?.body).toEqual({
+      expect(requests.find((request) => request.path === '/records/r/changes')?.body).toEqual({
         action: 'settle',
         changes: [{ op: 'settle', edit: 'p1' }],
       });
     });
-    expect(asked.find((one) => one.path === '/tickets/r/note')?.body).toMatchObject({ text: 'Changed the fuser' });
+    expect(requests.find((request) => request.path === '/tickets/r/note')?.body).toMatchObject({
+      text: 'Changed the fuser',
+    });
   });
 
-  it('shows what changed before a decision arrived, and asks again', async () => {
+  it('shows what changed before an approval arrived, and offers to retry', async () => {
     const changed = [{ field: 'description', label: 'Description', then: 'It costs 900', now: 'It costs 9,000' }];
     program({
       'GET /conflicts': {
@@ -146,7 +151,7 @@ describe('a change that could not be applied', () => {
       ['Take it over', 'Change and send', 'I have seen this', 'Keep as a note', 'Copy'],
     ],
     ['poison', 'I have seen this', ['I have seen this', 'Change and send', 'Keep as a note', 'Copy']],
-  ])('refused as %s offers first: %s', async (code, first, all) => {
+  ])('rejected with %s has the primary action %s', async (code, first, all) => {
     program({
       'GET /conflicts': {
         conflicts: [],
@@ -156,20 +161,22 @@ describe('a change that could not be applied', () => {
     });
     await show(<Decisions />);
     const card = await screen.findByRole('group', { name: /could not be applied/ });
-    const ways = [...card.querySelectorAll<HTMLElement>('button, a')];
-    expect(ways.map((one) => one.textContent)).toEqual(all);
-    expect(ways.filter((one) => one.dataset['variant'] === 'filled').map((one) => one.textContent)).toEqual([first]);
+    const actions = [...card.querySelectorAll<HTMLElement>('button, a')];
+    expect(actions.map((action) => action.textContent)).toEqual(all);
+    expect(
+      actions.filter((action) => action.dataset['variant'] === 'filled').map((action) => action.textContent),
+    ).toEqual([first]);
   });
 
-  it('of a record that is not there can be put aside all the same', async () => {
-    const asked = program({
+  it('can be dismissed even if its record does not exist', async () => {
+    const requests = program({
       'GET /conflicts': { conflicts: [], parked: [{ ...parked, record: { id: 'g', kind: '', title: '' } }], total: 1 },
       'POST /sync/give-up': {},
     });
     await show(<Decisions />);
     await userEvent.click(await screen.findByRole('button', { name: 'I have seen this' }));
     await waitFor(() => {
-      expect(asked.find((one) => one.path === '/sync/give-up')?.body).toEqual({ edits: ['p1'] });
+      expect(requests.find((request) => request.path === '/sync/give-up')?.body).toEqual({ edits: ['p1'] });
     });
     expect(screen.queryByRole('link', { name: 'Change and send' })).toBeNull();
   });

@@ -2,7 +2,7 @@ import { IconArrowsExchange, IconChecklist } from '@tabler/icons-react';
 import { below, type Feature, type ShownKind } from '@/records/feature';
 import { recordScreens } from '@/records/page/screens';
 
-/** Tasks are written where they belong, on the pages of other records, so their list stands among the others. */
+/** Tasks are created on the pages of other records, so their list has no navigation entry of its own. */
 const tasks: ShownKind = {
   kind: 'task',
   icon: IconChecklist,
@@ -18,7 +18,7 @@ const tasks: ShownKind = {
   columns: ['number', 'title', 'status', 'assignee', 'team', 'due_on', 'task_for'],
 };
 
-/** Notes for the next shift stand on top of My work until they are taken over; here are the earlier ones. */
+/** Shift handover notes appear at the top of My work until they are accepted. This list also holds the earlier ones. */
 const handovers: ShownKind = {
   kind: 'handover',
   icon: IconArrowsExchange,

@@ -13,41 +13,41 @@ import { useLinking } from '@/records/page/Links';
 import classes from './ticket.module.css';
 
 const affects = 'affects';
-const servicesMax = 50;
-const shownMax = 6;
-const key = 'i';
+const maxServices = 50;
+const maxShown = 6;
+const shortcutKey = 'i';
 
 interface AffectedServicesProps {
   ticket: TicketView;
-  /** this person may change links */
+  /** Whether the user may edit links. */
   may: boolean;
 }
 
-/** The services that hang on the devices which a ticket is about, and that it does not name yet. One key adds them. */
+/** Suggests the services that depend on the ticket's linked assets and are not linked yet. One key links them all. */
 export function AffectedServices({ ticket, may }: AffectedServicesProps) {
   const t = useText();
   const kinds = useAllKinds();
   const link = useLinking(ticket.id);
   const links = useQuery(queries.links(ticket.id)).data?.links ?? [];
   const related = new Set(kinds.filter((kind) => kind.detail?.traits.includes('related')).map((kind) => kind.kind));
-  const isAbout = links.some(
+  const hasLinkedAsset = links.some(
     ({ as, record }) => as !== affects && related.has(record.kind) && record.kind !== 'service',
   );
-  const request = { direction: 'breaks', depth: 20, kind: ['service'], limit: servicesMax } as const;
-  const { data } = useQuery({ ...queries.impact(ticket.id, request), enabled: isAbout });
-  const named = new Set(links.map((link) => link.record.id));
+  const request = { direction: 'breaks', depth: 20, kind: ['service'], limit: maxServices } as const;
+  const { data } = useQuery({ ...queries.impact(ticket.id, request), enabled: hasLinkedAsset });
+  const linkedIds = new Set(links.map((link) => link.record.id));
   const service = ticket.fields.find((field) => field.name === 'service')?.value;
-  const offered = isAbout
+  const suggestions = hasLinkedAsset
     ? (data?.nodes ?? [])
-        .filter((node) => !node.loose && node.record.id !== service && !named.has(node.record.id))
+        .filter((node) => !node.loose && node.record.id !== service && !linkedIds.has(node.record.id))
         .map((node) => node.record)
     : [];
-  const canAdd = may && offered.length > 0;
+  const canAdd = may && suggestions.length > 0;
   const add = async () => {
     const added: LinkedView[] = [];
-    for (const one of offered) {
-      if (!(await link({ as: affects, to: one.id }))) break;
-      added.push(one);
+    for (const suggestion of suggestions) {
+      if (!(await link({ as: affects, to: suggestion.id }))) break;
+      added.push(suggestion);
     }
     if (added.length === 0) return;
     toast({
@@ -56,25 +56,27 @@ export function AffectedServices({ ticket, may }: AffectedServicesProps) {
       action: {
         label: t.common.undo,
         run: () => {
-          for (const one of added) void link({ as: affects, to: one.id }, true);
+          for (const suggestion of added) void link({ as: affects, to: suggestion.id }, true);
         },
       },
     });
   };
   useShortcuts(
-    canAdd ? [{ keys: key, label: t.impact.addAffected(offered.length), group: 'ticket', run: () => void add() }] : [],
+    canAdd
+      ? [{ keys: shortcutKey, label: t.impact.addAffected(suggestions.length), group: 'ticket', run: () => void add() }]
+      : [],
   );
-  if (!isAbout || offered.length === 0) return null;
+  if (!hasLinkedAsset || suggestions.length === 0) return null;
   return (
     <section className={classes.group} aria-label={t.impact.affected}>
       <div className={classes.groupTitle}>{t.impact.affected}</div>
       <ul className={classes.services}>
-        {offered.slice(0, shownMax).map((one) => (
-          <li key={one.id}>
-            <RecordLink record={one} className="ellipsis" />
+        {suggestions.slice(0, maxShown).map((suggestion) => (
+          <li key={suggestion.id}>
+            <RecordLink record={suggestion} className="ellipsis" />
           </li>
         ))}
-        {offered.length > shownMax && <li className="faint">{t.impact.more(offered.length - shownMax)}</li>}
+        {suggestions.length > maxShown && <li className="faint">{t.impact.more(suggestions.length - maxShown)}</li>}
       </ul>
       <div className={classes.inRow}>
         {canAdd && (
@@ -82,9 +84,9 @@ export function AffectedServices({ ticket, may }: AffectedServicesProps) {
             variant="default"
             size="compact-sm"
             onClick={() => void add()}
-            rightSection={<Kbd size="xs">{key}</Kbd>}
+            rightSection={<Kbd size="xs">{shortcutKey}</Kbd>}
           >
-            {t.impact.addAffected(offered.length)}
+            {t.impact.addAffected(suggestions.length)}
           </Button>
         )}
         <Link to="/impact/$id" params={{ id: ticket.id }} title={t.impact.open} aria-label={t.impact.open}>

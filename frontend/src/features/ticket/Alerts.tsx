@@ -10,7 +10,7 @@ import { RecordLink } from '@/records/links';
 import { Mark } from '@/ui/badges';
 import { Section } from '@/ui/page';
 
-/** The alerts behind an incident. */
+/** Lists the monitoring alerts that belong to an incident. */
 export function Alerts({ id }: { id: string }) {
   const t = useText();
   const language = useLanguage();

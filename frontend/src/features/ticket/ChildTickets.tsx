@@ -21,52 +21,52 @@ import classes from './ticket.module.css';
 
 const isOpen = ({ statusPhase }: PartView): boolean => statusPhase === 'open' || statusPhase === 'paused';
 
-/** The tickets that are part of one, and the way to answer or resolve all that are open in one step. */
+/** Lists a ticket's child tickets and offers to reply to or resolve all open ones at once. */
 export function Parts({ ticket }: { ticket: TicketView }) {
   const t = useText();
-  const [asked, setAsked] = useState(false);
-  const may = useMay('ticket.edit') && !isElsewhere(ticket) && !ticket.archived;
-  const parts = useQuery(queries.childTickets(ticket.id)).data?.parts ?? [];
-  const open = parts.filter(isOpen);
-  const offered = may && open.length > 0;
-  const ask = () => {
-    setAsked(true);
+  const [dialogOpen, setDialogOpen] = useState(false);
+  const canEdit = useMay('ticket.edit') && !isElsewhere(ticket) && !ticket.archived;
+  const children = useQuery(queries.childTickets(ticket.id)).data?.parts ?? [];
+  const open = children.filter(isOpen);
+  const canReply = canEdit && open.length > 0;
+  const openDialog = () => {
+    setDialogOpen(true);
   };
   const close = () => {
-    setAsked(false);
+    setDialogOpen(false);
   };
-  useShortcuts(offered ? [{ keys: '', label: t.parts.answer, group: 'ticket', run: ask }] : []);
-  if (parts.length === 0) return null;
+  useShortcuts(canReply ? [{ keys: '', label: t.parts.answer, group: 'ticket', run: openDialog }] : []);
+  if (children.length === 0) return null;
   return (
     <Section
       title={t.parts.title}
-      hint={t.parts.progress(open.length, parts.length)}
+      hint={t.parts.progress(open.length, children.length)}
       action={
-        offered && (
-          <Button size="compact-sm" variant="default" onClick={ask}>
+        canReply && (
+          <Button size="compact-sm" variant="default" onClick={openDialog}>
             {t.parts.answer}…
           </Button>
         )
       }
     >
       <ul className={classes.parts} aria-label={t.parts.title}>
-        {[...open, ...parts.filter((part) => !isOpen(part))].map((part) => (
-          <li key={part.id}>
-            <RecordLink record={part} className={classes.partTitle ?? ''}>
-              <span className="num muted">{numberOf(part)}</span> {part.title}
+        {[...open, ...children.filter((child) => !isOpen(child))].map((child) => (
+          <li key={child.id}>
+            <RecordLink record={child} className={classes.partTitle ?? ''}>
+              <span className="num muted">{numberOf(child)}</span> {child.title}
             </RecordLink>
             <StatusMark
-              status={part.status ?? ''}
-              label={part.statusLabel ?? part.status ?? ''}
-              phase={part.statusPhase ?? ''}
+              status={child.status ?? ''}
+              label={child.statusLabel ?? child.status ?? ''}
+              phase={child.statusPhase ?? ''}
             />
-            <span className="muted">{part.caller}</span>
-            <span className="muted">{part.place}</span>
+            <span className="muted">{child.caller}</span>
+            <span className="muted">{child.place}</span>
           </li>
         ))}
       </ul>
-      <Dialog opened={asked} onClose={close} title={t.parts.answerTitle(open.length)}>
-        <AnswerForm ticket={ticket} close={close} />
+      <Dialog opened={dialogOpen} onClose={close} title={t.parts.answerTitle(open.length)}>
+        <BulkReplyForm ticket={ticket} close={close} />
       </Dialog>
     </Section>
   );
@@ -82,21 +82,21 @@ function isDraft(value: unknown): value is Draft {
   return typeof value === 'object' && value !== null && 'text' in value && 'resolve' in value && 'itself' in value;
 }
 
-const nothing: Draft = { text: '', resolve: '', itself: false };
-const typingMs = 300;
+const emptyDraft: Draft = { text: '', resolve: '', itself: false };
+const debounceMs = 300;
 
-function AnswerForm({ ticket, close }: { ticket: TicketView; close: () => void }) {
+function BulkReplyForm({ ticket, close }: { ticket: TicketView; close: () => void }) {
   const t = useText();
   const client = useQueryClient();
   const undo = useUndo();
   const codes = choicesOf(useMeta(), ticket.kind, 'resolution_code');
-  const [draft, setDraft, dropDraft] = useDraft<Draft>(`${ticket.id}/parts`, nothing, isDraft);
+  const [draft, setDraft, dropDraft] = useDraft<Draft>(`${ticket.id}/parts`, emptyDraft, isDraft);
   const [busy, setBusy] = useState(false);
-  const [settled] = useDebouncedValue(draft, typingMs);
-  const plan = useQuery({
-    queryKey: ['parts', ticket.id, settled],
-    queryFn: () => api.replyToChildTickets(ticket.id, { ...settled, dry: true }),
-    enabled: settled.text.trim() !== '',
+  const [debouncedDraft] = useDebouncedValue(draft, debounceMs);
+  const dryRun = useQuery({
+    queryKey: ['parts', ticket.id, debouncedDraft],
+    queryFn: () => api.replyToChildTickets(ticket.id, { ...debouncedDraft, dry: true }),
+    enabled: debouncedDraft.text.trim() !== '',
     gcTime: 0,
   });
   const send = async (event: SubmitEvent<HTMLFormElement>) => {
@@ -137,7 +137,7 @@ function AnswerForm({ ticket, close }: { ticket: TicketView; close: () => void }
       {draft.resolve !== '' && (
         <Select
           label={t.fields.resolution_code}
-          data={codes.map((one) => ({ value: one.key, label: t.common.word(one.label) }))}
+          data={codes.map((code) => ({ value: code.key, label: t.common.word(code.label) }))}
           value={draft.resolve}
           allowDeselect={false}
           onChange={(resolve) => {
@@ -152,10 +152,10 @@ function AnswerForm({ ticket, close }: { ticket: TicketView; close: () => void }
           setDraft({ ...draft, itself: event.currentTarget.checked });
         }}
       />
-      {plan.data !== undefined && draft.text.trim() !== '' && (
+      {dryRun.data !== undefined && draft.text.trim() !== '' && (
         <div role="status">
-          {plan.data.changed > 0 && <div>{t.parts.fits(plan.data.changed, settled.resolve !== '')}</div>}
-          {plan.data.reasons.map((reason) => (
+          {dryRun.data.changed > 0 && <div>{t.parts.fits(dryRun.data.changed, debouncedDraft.resolve !== '')}</div>}
+          {dryRun.data.reasons.map((reason) => (
             <div key={reason.sentence} className="muted">
               {t.parts.refused(reason.count)}: {t.errors.said(reason.code, reason.sentence)}
             </div>
@@ -163,7 +163,7 @@ function AnswerForm({ ticket, close }: { ticket: TicketView; close: () => void }
         </div>
       )}
       <Group gap={8}>
-        <Button type="submit" loading={busy} disabled={draft.text.trim() === '' || plan.data?.changed === 0}>
+        <Button type="submit" loading={busy} disabled={draft.text.trim() === '' || dryRun.data?.changed === 0}>
           {t.parts.send}
         </Button>
         <Button variant="default" onClick={close}>

@@ -5,14 +5,14 @@ import type { RecordEdits } from '@/state/edits';
 import { useText } from '@/state/language';
 import { ReasonedForm } from '@/records/fields/OverrideForm';
 
-/** The way to set when a ticket is due by hand, and back to what its service level says. */
+/** Lets the user override a ticket's due time, or return to the one computed from its SLA. */
 export function DueTime({ ticket, edits }: { ticket: TicketView; edits: RecordEdits }) {
   const t = useText();
   const [open, setOpen] = useState(false);
   const due = ticket.fields.find((field) => field.name === 'due_set');
   const reason = ticket.fields.find((field) => field.name === 'due_reason');
   if (due === undefined || reason === undefined) return null;
-  const set = due.value !== null && due.value !== '';
+  const isOverridden = due.value !== null && due.value !== '';
   return (
     <Group gap={8} ml={-8}>
       <Button
@@ -25,7 +25,7 @@ export function DueTime({ ticket, edits }: { ticket: TicketView; edits: RecordEd
       >
         {t.ticket.dueChoose}
       </Button>
-      {set && (
+      {isOverridden && (
         <Button
           variant="subtle"
           color="gray"

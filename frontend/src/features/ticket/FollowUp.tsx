@@ -12,8 +12,8 @@ import { useShortcuts } from '@/state/shortcuts';
 import { toastError } from '@/state/toasts';
 import { usePathOf } from '@/records/kinds';
 
-/** What a follow-up has from the ticket before it: what it is about and whom it concerns, not how it was dealt with. */
-const carried = [
+/** The fields copied to a follow-up ticket. They describe the issue and who is affected, not how it was handled. */
+const copiedFields = [
   'title',
   'description',
   'caller',
@@ -32,35 +32,37 @@ const carried = [
 const isFilled = (value: FieldValue): boolean =>
   value !== null && value !== '' && !(Array.isArray(value) && value.length === 0);
 
-/** What is closed stays closed: the way on is a new ticket, filled from the old one and linked with it. */
+/** Creates a follow-up for a closed ticket, which cannot be reopened. The new ticket copies its fields and links to it. */
 export function FollowUp({ ticket }: { ticket: TicketView }) {
   const t = useText();
   const client = useQueryClient();
   const navigate = useNavigate();
   const pathOf = usePathOf();
-  const offered = useMay('ticket.create') && ticket.status.phase === 'closed';
-  // Made once, so that a second click, or trying again after an error, makes no second ticket.
+  const canFollowUp = useMay('ticket.create') && ticket.status.phase === 'closed';
+  // Generated once, so that a second click or a retry creates no duplicate.
   const id = useRef(newId());
-  const make = async () => {
+  const createFollowUp = async () => {
     try {
       const fields = Object.fromEntries(
         ticket.fields
-          .filter((field) => carried.includes(field.name) && isFilled(field.value))
+          .filter((field) => copiedFields.includes(field.name) && isFilled(field.value))
           .map((field) => [field.name, field.value]),
       );
-      const made = await api.create(ticket.kind, { id: id.current, site: ticket.site, fields });
-      await api.link(made.id, { as: 'follows_up', to: ticket.id });
-      updateCachedRecord(client, made);
+      const created = await api.create(ticket.kind, { id: id.current, site: ticket.site, fields });
+      await api.link(created.id, { as: 'follows_up', to: ticket.id });
+      updateCachedRecord(client, created);
       id.current = newId();
-      await navigate({ to: pathOf(made) });
+      await navigate({ to: pathOf(created) });
     } catch (error) {
       toastError(error);
     }
   };
-  useShortcuts(offered ? [{ keys: '', label: t.ticket.followUp, group: 'ticket', run: () => void make() }] : []);
-  if (!offered) return null;
+  useShortcuts(
+    canFollowUp ? [{ keys: '', label: t.ticket.followUp, group: 'ticket', run: () => void createFollowUp() }] : [],
+  );
+  if (!canFollowUp) return null;
   return (
-    <Button size="compact-sm" variant="default" onClick={() => void make()}>
+    <Button size="compact-sm" variant="default" onClick={() => void createFollowUp()}>
       {t.ticket.followUp}
     </Button>
   );

@@ -9,7 +9,7 @@ import { useOpening } from '@/entities/continuity/useCreateAndOpen';
 import { numberOf, RecordLink } from '@/records/links';
 import { Mark } from '@/ui/badges';
 
-/** Leads from an incident to its major incident, or says why it may be one. The palette proposes any. */
+/** Links an incident to its major incident, or shows why it may be one. Any incident can be proposed from the command palette. */
 export function Major({ id }: { id: string }) {
   const t = useText();
   const { major, reasons = [] } = useQuery(continuityQueries.ticketMajor(id)).data ?? {};
@@ -23,7 +23,7 @@ export function Major({ id }: { id: string }) {
           <Mark
             tone="risk"
             icon={IconUrgent}
-            label={`${t.majors.maybe}: ${reasons.map((one) => t.majors.reasons[one]).join(', ')}`}
+            label={`${t.majors.maybe}: ${reasons.map((reason) => t.majors.reasons[reason]).join(', ')}`}
             wrap
           />
           <ProposeButton incident={id} />

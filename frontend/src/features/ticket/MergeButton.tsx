@@ -15,19 +15,19 @@ import { MergeForm } from '@/records/page/MergeForm';
 import { isElsewhere } from './redirect';
 import classes from './ticket.module.css';
 
-/** The button that has a ticket go on in another one. */
+/** A button that merges the ticket into another. */
 export function MergeButton({ ticket }: { ticket: TicketView }) {
   const t = useText();
   const [open, setOpen] = useState(false);
-  const offered = useMay('ticket.edit') && !ticket.archived && !isElsewhere(ticket);
+  const canMerge = useMay('ticket.edit') && !ticket.archived && !isElsewhere(ticket);
   const show = () => {
     setOpen(true);
   };
   const close = () => {
     setOpen(false);
   };
-  useShortcuts(offered ? [{ keys: '', label: t.merging.open, group: 'ticket', run: show }] : []);
-  if (!offered) return null;
+  useShortcuts(canMerge ? [{ keys: '', label: t.merging.open, group: 'ticket', run: show }] : []);
+  if (!canMerge) return null;
   return (
     <>
       <Tooltip label={t.merging.open}>
@@ -42,12 +42,12 @@ export function MergeButton({ ticket }: { ticket: TicketView }) {
   );
 }
 
-/** Takes a merge back: weeks later too, as nothing was copied. */
+/** Undoes a merge. That is possible at any time, because merging copies nothing. */
 function UndoMerge({ ticket }: { ticket: Parameters<typeof numberOf>[0] & { id: string } }) {
   const t = useText();
   const client = useQueryClient();
   const [busy, setBusy] = useState(false);
-  const may = useMay('ticket.edit');
+  const canEdit = useMay('ticket.edit');
   const undo = async () => {
     setBusy(true);
     try {
@@ -62,7 +62,7 @@ function UndoMerge({ ticket }: { ticket: Parameters<typeof numberOf>[0] & { id: 
     }
     setBusy(false);
   };
-  if (!may) return null;
+  if (!canEdit) return null;
   return (
     <Button variant="subtle" size="compact-xs" loading={busy} onClick={() => void undo()}>
       {t.merging.undo}
@@ -70,7 +70,7 @@ function UndoMerge({ ticket }: { ticket: Parameters<typeof numberOf>[0] & { id: 
   );
 }
 
-/** The ticket that one goes on in, or those that go on in it. */
+/** Shows the ticket that this one was merged into, or the tickets merged into it. */
 export function Merged({ ticket }: { ticket: TicketView }) {
   const t = useText();
   const { mergedInto: into, merged } = ticket;
@@ -100,17 +100,19 @@ export function Merged({ ticket }: { ticket: TicketView }) {
         <section aria-label={t.merging.here}>
           <h2 className={classes.groupTitle}>{t.merging.here}</h2>
           <ul className={classes.mergedList}>
-            {(merged ?? []).map((one) => {
-              const waiting = [one.caller, ...(one.watchers ?? [])].filter((name) => name !== undefined && name !== '');
+            {(merged ?? []).map((source) => {
+              const peopleWaiting = [source.caller, ...(source.watchers ?? [])].filter(
+                (name) => name !== undefined && name !== '',
+              );
               return (
-                <li key={one.id}>
+                <li key={source.id}>
                   <span>
-                    <RecordLink record={one}>{`${numberOf(one)} ${one.title}`.trim()}</RecordLink>{' '}
-                    {waiting.length > 0 && (
-                      <span className="muted">{t.merging.waits([...new Set(waiting)].join(', '))}</span>
+                    <RecordLink record={source}>{`${numberOf(source)} ${source.title}`.trim()}</RecordLink>{' '}
+                    {peopleWaiting.length > 0 && (
+                      <span className="muted">{t.merging.waits([...new Set(peopleWaiting)].join(', '))}</span>
                     )}
                   </span>
-                  <UndoMerge ticket={one} />
+                  <UndoMerge ticket={source} />
                 </li>
               );
             })}

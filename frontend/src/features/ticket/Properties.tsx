@@ -28,12 +28,12 @@ import { isElsewhere } from './redirect';
 import classes from './ticket.module.css';
 import { WatchButton } from './WatchButton';
 
-const people = ['caller', 'assignee', 'team', 'watchers'];
-const hold = ['hold_reason', 'held_until'];
+const peopleFields = ['caller', 'assignee', 'team', 'watchers'];
+const holdFields = ['hold_reason', 'held_until'];
 const personFields: ReadonlySet<string> = new Set(['assignee', 'caller', 'owner']);
-const order = ['impact', 'urgency', 'service', 'category', 'subcategory', 'channel', 'location', 'tags'];
-/** shown elsewhere on the page, or kept for the machine */
-const elsewhere = new Set([
+const classificationFields = ['impact', 'urgency', 'service', 'category', 'subcategory', 'channel', 'location', 'tags'];
+/** Fields that are shown elsewhere on the page or are internal. */
+const excludedFields = new Set([
   'caller_name',
   'title',
   'description',
@@ -61,8 +61,8 @@ const elsewhere = new Set([
   'votes',
   'answers',
   'deciders',
-  ...people,
-  ...order,
+  ...peopleFields,
+  ...classificationFields,
 ]);
 
 interface PropertiesProps {
@@ -73,23 +73,23 @@ interface PropertiesProps {
   assignSignal: number;
 }
 
-/** The right side of a ticket: status, priority, clocks, people and the other fields. */
+/** The ticket's sidebar: status, priority, SLA timers, people and the remaining fields. */
 export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSignal }: PropertiesProps) {
   const t = useText();
-  const [more, setMore] = useState(false);
+  const [showEmptyFields, setShowEmptyFields] = useState(false);
   const [mayOverride, mayEdit] = [useMay('ticket.override'), useMay('ticket.edit')];
-  const named = new Map(ticket.fields.map((field) => [field.name, field]));
-  const pick = (names: readonly string[]) => names.flatMap((name) => named.get(name) ?? []);
-  const belowStatus = ticket.status.phase === 'paused' ? hold : [];
+  const fieldsByName = new Map(ticket.fields.map((field) => [field.name, field]));
+  const pick = (names: readonly string[]) => names.flatMap((name) => fieldsByName.get(name) ?? []);
+  const belowStatus = ticket.status.phase === 'paused' ? holdFields : [];
   const others = ticket.fields.filter(
-    (field) => field.type !== 'link' && !elsewhere.has(field.name) && !belowStatus.includes(field.name),
+    (field) => field.type !== 'link' && !excludedFields.has(field.name) && !belowStatus.includes(field.name),
   );
   const filled = others.filter((field) => !isEmpty(field));
-  const shown = more ? others : filled;
+  const shown = showEmptyFields ? others : filled;
   const property = (field: FieldView) => (
     <TicketProperty key={field.name} ticket={ticket} field={field} edits={edits} assignSignal={assignSignal} />
   );
-  const status = named.get('status');
+  const status = fieldsByName.get('status');
   return (
     <aside className={classes.side} aria-label={t.ticket.properties}>
       <div className={classes.group}>
@@ -135,13 +135,13 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
       </div>
       <div className={classes.group}>
         <div className={classes.groupTitle}>{t.ticket.people}</div>
-        {pick(people).map(property)}
+        {pick(peopleFields).map(property)}
       </div>
       <CallersDevices ticket={ticket} may={mayEdit && !isElsewhere(ticket)} />
       <AffectedServices ticket={ticket} may={mayEdit && !isElsewhere(ticket)} />
       <div className={classes.group}>
         <div className={classes.groupTitle}>{t.ticket.classification}</div>
-        {pick(order).map(property)}
+        {pick(classificationFields).map(property)}
         {shown.map(property)}
         {others.length > filled.length && (
           <Button
@@ -151,12 +151,12 @@ export function Properties({ ticket, edits, statusOpen, setStatusOpen, assignSig
             mt={4}
             ml={-8}
             style={{ alignSelf: 'flex-start' }}
-            aria-expanded={more}
+            aria-expanded={showEmptyFields}
             onClick={() => {
-              setMore(!more);
+              setShowEmptyFields(!showEmptyFields);
             }}
           >
-            {more ? t.ticket.fewer : t.ticket.more}
+            {showEmptyFields ? t.ticket.fewer : t.ticket.more}
           </Button>
         )}
       </div>
@@ -174,12 +174,12 @@ function isEmpty(field: FieldView): boolean {
   );
 }
 
-/** The caller: a person, or a name as it was written, until somebody adds them to the people. */
-function Caller({ ticket, field, edits }: { ticket: TicketView; field: FieldView; edits: RecordEdits }) {
+/** The requester: a person record, or a free-text name until a person is created for it. */
+function RequesterProperty({ ticket, field, edits }: { ticket: TicketView; field: FieldView; edits: RecordEdits }) {
   const t = useText();
   const mayAdd = useMay('person.edit');
   const addPerson = useAddPerson();
-  const written = ticket.fields.find((one) => one.name === 'caller_name')?.value;
+  const freeTextName = ticket.fields.find((candidate) => candidate.name === 'caller_name')?.value;
   const add = async (name: string) => {
     const id = newId();
     await addPerson({ id, name });
@@ -187,9 +187,9 @@ function Caller({ ticket, field, edits }: { ticket: TicketView; field: FieldView
   };
   const show = !isEmpty(field) ? (
     <RefShow field={field} person={personFields.has(field.name)} />
-  ) : typeof written === 'string' && written !== '' ? (
+  ) : typeof freeTextName === 'string' && freeTextName !== '' ? (
     <Tooltip label={t.picker.notInPeople}>
-      <span>{written}</span>
+      <span>{freeTextName}</span>
     </Tooltip>
   ) : undefined;
   return (
@@ -215,7 +215,7 @@ function TicketProperty({
   edits: RecordEdits;
   assignSignal: number;
 }) {
-  if (field.name === 'caller') return <Caller ticket={ticket} field={field} edits={edits} />;
+  if (field.name === 'caller') return <RequesterProperty ticket={ticket} field={field} edits={edits} />;
   const show = field.type === 'ref' ? <RefShow field={field} person={personFields.has(field.name)} /> : undefined;
   return (
     <>
@@ -233,14 +233,14 @@ function TicketProperty({
   );
 }
 
-/** Makes oneself the assignee; when two people do so apart, the first that is agreed on has it. */
+/** Assigns the ticket to the current user. If two people do so while disconnected, the edit that is committed first wins. */
 function TakeButton({ ticket, field }: { ticket: TicketView; field: FieldView }) {
   const t = useText();
   const me = useMyself();
   const client = useQueryClient();
   const steps = useSteps(ticket.id);
   const closed = ticket.status.phase === 'closed' || isElsewhere(ticket);
-  const offered = me !== null && field.value !== me.id && !closed;
+  const canTake = me !== null && field.value !== me.id && !closed;
   const take = async () => {
     if (me === null) return;
     try {
@@ -255,11 +255,11 @@ function TakeButton({ ticket, field }: { ticket: TicketView; field: FieldView })
       toastError(error);
     }
   };
-  const once = () => {
+  const takeOnce = () => {
     steps.take(take);
   };
-  useShortcuts(offered ? [{ keys: 't', label: t.ticket.take, group: 'ticket', run: once }] : []);
-  if (!offered) return null;
+  useShortcuts(canTake ? [{ keys: 't', label: t.ticket.take, group: 'ticket', run: takeOnce }] : []);
+  if (!canTake) return null;
   return (
     <Tooltip label={t.ticket.takeHint}>
       <Button
@@ -267,7 +267,7 @@ function TakeButton({ ticket, field }: { ticket: TicketView; field: FieldView })
         size="compact-xs"
         style={{ alignSelf: 'flex-start', marginLeft: 120, marginBottom: 4 }}
         onClick={(click) => {
-          if (!isRepeated(click)) once();
+          if (!isRepeated(click)) takeOnce();
         }}
       >
         {t.ticket.take}

@@ -14,67 +14,71 @@ import { numberOf, RecordLink } from '@/records/links';
 import { useLinking } from '@/records/page/Links';
 import classes from './ticket.module.css';
 
-interface ProblemBehindProps {
+interface RelatedProblemProps {
   ticket: TicketView;
-  /** begins a reply with a workaround */
+  /** Starts a reply that contains the workaround. */
   answer: (workaround: string) => void;
 }
 
-const causeIn = ({ links }: LinkList) => links.find((link) => link.as === 'caused_by')?.record;
+const findCause = ({ links }: LinkList) => links.find((link) => link.as === 'caused_by')?.record;
 
 /**
- * What is behind an incident: a known error that fits, or the way to make a problem of it and of those that are alike. Once it is linked with one, `p` leads
- * there.
+ * Suggests matching known errors for an open incident, and offers to create a problem from it and similar incidents. Once a problem is
+ * linked, `p` opens it.
  */
-export function ProblemBehind({ ticket, answer }: ProblemBehindProps) {
+export function ProblemBehind({ ticket, answer }: RelatedProblemProps) {
   const t = useText();
   const client = useQueryClient();
   const navigate = useNavigate();
   const pathOf = usePathOf();
   const { data } = useQuery(queries.links(ticket.id));
-  const cause = data === undefined ? undefined : causeIn(data);
-  // The key may be pressed before the links are here.
-  const follow = async () => {
-    const found = causeIn(await client.ensureQueryData(queries.links(ticket.id)));
+  const cause = data === undefined ? undefined : findCause(data);
+  // Waits for the links, because the key may be pressed before they have loaded.
+  const openProblem = async () => {
+    const found = findCause(await client.ensureQueryData(queries.links(ticket.id)));
     if (found !== undefined) await navigate({ to: pathOf(found) });
   };
   useShortcuts(
     data !== undefined && cause === undefined
       ? []
-      : [{ keys: 'p', label: t.problems.toProblem, group: 'ticket', run: () => void follow() }],
+      : [{ keys: 'p', label: t.problems.toProblem, group: 'ticket', run: () => void openProblem() }],
   );
-  const atWork = ticket.status.phase === 'open' || ticket.status.phase === 'paused';
-  if (ticket.kind !== 'incident' || data === undefined || cause !== undefined || !atWork) return null;
-  return <NotKnownYet ticket={ticket} answer={answer} />;
+  const isOpen = ticket.status.phase === 'open' || ticket.status.phase === 'paused';
+  if (ticket.kind !== 'incident' || data === undefined || cause !== undefined || !isOpen) return null;
+  return <ProblemSuggestions ticket={ticket} answer={answer} />;
 }
 
-function NotKnownYet({ ticket, answer }: ProblemBehindProps) {
+function ProblemSuggestions({ ticket, answer }: RelatedProblemProps) {
   const t = useText();
-  const may = useKind('problem').detail?.may.create === true;
+  const canCreate = useKind('problem').detail?.may.create === true;
   const link = useLinking(ticket.id);
-  const groups = useQuery({ ...queries.problemCandidates(), enabled: may }).data ?? [];
-  const alike = groups.find((group) => group.incidents.some((one) => one.id === ticket.id));
-  const make = useMaking(alike?.incidents.map((one) => one.id) ?? [ticket.id]);
-  const label = alike === undefined ? t.problems.makeOfOne : t.problems.make;
-  useShortcuts(may ? [{ keys: '', label, group: 'ticket', run: () => void make() }] : []);
+  const groups = useQuery({ ...queries.problemCandidates(), enabled: canCreate }).data ?? [];
+  const similarGroup = groups.find((group) => group.incidents.some((incident) => incident.id === ticket.id));
+  const createProblem = useCreateProblem(similarGroup?.incidents.map((incident) => incident.id) ?? [ticket.id]);
+  const label = similarGroup === undefined ? t.problems.makeOfOne : t.problems.make;
+  useShortcuts(canCreate ? [{ keys: '', label, group: 'ticket', run: () => void createProblem() }] : []);
   const service = ticket.fields.find((field) => field.name === 'service')?.value;
-  const isIt = ({ problem }: KnownError) => void link({ as: 'caused_by', to: problem.id });
+  const linkToProblem = ({ problem }: KnownError) => void link({ as: 'caused_by', to: problem.id });
   return (
     <>
       <KnownErrors
         text={ticket.title}
         service={typeof service === 'string' ? service : ''}
-        // Whoever is told the workaround is told of the fix too.
+        // Links the incident too, so that a requester who gets the workaround is also told about the fix.
         onUse={(known) => {
           answer(known.text);
-          isIt(known);
+          linkToProblem(known);
         }}
-        onChoose={isIt}
+        onChoose={linkToProblem}
       />
-      {alike !== undefined && <Alike group={alike} id={ticket.id} />}
-      {may && (
+      {similarGroup !== undefined && <SimilarIncidents group={similarGroup} id={ticket.id} />}
+      {canCreate && (
         <div>
-          <Button size="compact-xs" variant={alike === undefined ? 'subtle' : 'default'} onClick={() => void make()}>
+          <Button
+            size="compact-xs"
+            variant={similarGroup === undefined ? 'subtle' : 'default'}
+            onClick={() => void createProblem()}
+          >
             {label}
           </Button>
         </div>
@@ -83,38 +87,38 @@ function NotKnownYet({ ticket, answer }: ProblemBehindProps) {
   );
 }
 
-/** Makes a problem of incidents and goes there. */
-function useMaking(incidents: string[]) {
+/** Returns a function that creates a problem from the incidents and opens it. */
+function useCreateProblem(incidents: string[]) {
   const t = useText();
   const client = useQueryClient();
   const navigate = useNavigate();
   const pathOf = usePathOf();
   return async () => {
     try {
-      const made = await api.createProblem(incidents);
-      updateCachedRecord(client, made);
-      toast({ tone: 'good', sentence: t.problems.made(made.title) });
-      await navigate({ to: pathOf(made) });
+      const problem = await api.createProblem(incidents);
+      updateCachedRecord(client, problem);
+      toast({ tone: 'good', sentence: t.problems.made(problem.title) });
+      await navigate({ to: pathOf(problem) });
     } catch (error) {
       toastError(error);
     }
   };
 }
 
-const shownMax = 5;
+const maxShown = 5;
 
-/** The other incidents that say the same within a day. */
-function Alike({ group, id }: { group: Candidate; id: string }) {
+/** Lists the other similar incidents reported within a day. */
+function SimilarIncidents({ group, id }: { group: Candidate; id: string }) {
   const t = useText();
-  const others = group.incidents.filter((one) => one.id !== id);
+  const others = group.incidents.filter((incident) => incident.id !== id);
   return (
     <section aria-label={t.problems.candidates} className={classes.articles}>
       <span className="muted">{t.problems.alike(others.length, group.words.join(' '))}</span>
       <ul>
-        {others.slice(0, shownMax).map((one) => (
-          <li key={one.id}>
-            <span className="num muted">{numberOf(one)}</span>
-            <RecordLink record={one} className="ellipsis" />
+        {others.slice(0, maxShown).map((incident) => (
+          <li key={incident.id}>
+            <span className="num muted">{numberOf(incident)}</span>
+            <RecordLink record={incident} className="ellipsis" />
           </li>
         ))}
       </ul>

@@ -4,39 +4,39 @@ import { KnownErrors } from '@/entities/problem/KnownErrors';
 import { useLinking } from '@/records/page/Links';
 import { FittingArticles } from './SuggestedArticles';
 
-const settleMs = 150;
-const lettersMax = 200;
-const wordsMax = 16;
+const debounceMs = 150;
+const maxCharacters = 200;
+const maxWords = 16;
 
-/** What somebody writes about now: the last words, the newest first, because only the first few are looked for. */
+/** Returns the last words of a text in reverse order, because the search uses only the first few words of a query. */
 const latestWords = (text: string): string =>
-  text.slice(-lettersMax).trim().split(/\s+/).reverse().slice(0, wordsMax).join(' ');
+  text.slice(-maxCharacters).trim().split(/\s+/).reverse().slice(0, maxWords).join(' ');
 
-interface WritingHelpProps {
+interface ReplySuggestionsProps {
   ticket: TicketView;
   text: string;
   add: (more: string) => void;
 }
 
-/** Articles and known errors for what is typed in a reply or a note, but for those that it holds already. */
-export function WritingHelp({ ticket, text, add }: WritingHelpProps) {
+/** Suggests articles and known errors for the reply or note being typed, except those that it already contains. */
+export function WritingHelp({ ticket, text, add }: ReplySuggestionsProps) {
   const link = useLinking(ticket.id);
   const words = latestWords(text);
-  const [settled] = useDebouncedValue(words, settleMs);
+  const [debouncedWords] = useDebouncedValue(words, debounceMs);
   if (words === '' || text.startsWith('/')) return null;
-  const isIt = ({ problem }: KnownError) => void link({ as: 'caused_by', to: problem.id });
+  const linkToProblem = ({ problem }: KnownError) => void link({ as: 'caused_by', to: problem.id });
   return (
     <>
-      <FittingArticles ticket={ticket} about={settled} written={text} answer={add} />
+      <FittingArticles ticket={ticket} about={debouncedWords} written={text} answer={add} />
       {ticket.kind === 'incident' && (
         <KnownErrors
           text={words}
           written={text}
           service=""
-          onChoose={isIt}
+          onChoose={linkToProblem}
           onUse={(known) => {
             add(known.text);
-            isIt(known);
+            linkToProblem(known);
           }}
         />
       )}

@@ -10,33 +10,38 @@ import { useLinking } from '@/records/page/Links';
 import { rawText } from '@/state/mutations';
 import classes from './ticket.module.css';
 
-const shownMax = 6;
+const maxShown = 6;
 const relatesTo = 'relates_to';
 
-/** What the caller has in use, each with a click that says that the ticket is about it. */
+/** Lists the assets assigned to the requester, each with a button that links it to the ticket or unlinks it. */
 export function CallersDevices({
   ticket,
   may,
 }: {
   ticket: TicketView;
-  /** this person may change links */ may: boolean;
+  /** Whether the user may edit links. */ may: boolean;
 }) {
   const t = useText();
   const { detail } = useKind('asset');
-  const caller = ticket.fields.find((field) => field.name === 'caller')?.value;
-  const known = detail !== undefined && typeof caller === 'string' && caller !== '';
-  const request = { view: 'open', sort: 'title', filter: [`user:${rawText(caller)}`], fields: ['class', 'asset_tag'] };
-  const { data } = useQuery({ ...queries.recordPage(['asset'], request, 0, shownMax), enabled: known });
+  const requester = ticket.fields.find((field) => field.name === 'caller')?.value;
+  const hasRequester = detail !== undefined && typeof requester === 'string' && requester !== '';
+  const request = {
+    view: 'open',
+    sort: 'title',
+    filter: [`user:${rawText(requester)}`],
+    fields: ['class', 'asset_tag'],
+  };
+  const { data } = useQuery({ ...queries.recordPage(['asset'], request, 0, maxShown), enabled: hasRequester });
   const links = useQuery(queries.links(ticket.id)).data?.links ?? [];
   const link = useLinking(ticket.id);
-  if (!known || data === undefined || data.rows.length === 0) return null;
+  if (!hasRequester || data === undefined || data.rows.length === 0) return null;
   return (
     <section className={classes.group} aria-label={t.assets.ofCaller}>
       <div className={classes.groupTitle}>{t.assets.ofCaller}</div>
       <ul className={classes.devices}>
         {data.rows.map((device) => {
-          const held = links.find((one) => one.record.id === device.id);
-          const label = held === undefined ? t.assets.isAbout(device.title) : t.links.remove(device.title);
+          const existingLink = links.find((candidate) => candidate.record.id === device.id);
+          const label = existingLink === undefined ? t.assets.isAbout(device.title) : t.links.remove(device.title);
           return (
             <li key={device.id}>
               <RecordLink record={device} className="ellipsis" />
@@ -48,9 +53,15 @@ export function CallersDevices({
                   <ActionIcon
                     size={22}
                     aria-label={label}
-                    onClick={() => void link({ as: held?.as ?? relatesTo, to: device.id }, held !== undefined)}
+                    onClick={() =>
+                      void link({ as: existingLink?.as ?? relatesTo, to: device.id }, existingLink !== undefined)
+                    }
                   >
-                    {held === undefined ? <IconLink size={14} stroke={1.5} /> : <IconLinkOff size={14} stroke={1.5} />}
+                    {existingLink === undefined ? (
+                      <IconLink size={14} stroke={1.5} />
+                    ) : (
+                      <IconLinkOff size={14} stroke={1.5} />
+                    )}
                   </ActionIcon>
                 </Tooltip>
               )}

@@ -14,15 +14,15 @@ import { Dialog } from '@/ui/Dialog';
 import { numberOf, RecordLink } from '@/records/links';
 import classes from './ticket.module.css';
 
-/** The button that moves a ticket to another site, where there is another one to move it to. */
+/** A button that transfers the ticket to another site. It is hidden if there is no other site. */
 export function MoveButton({ ticket }: { ticket: TicketView }) {
   const t = useText();
   const [open, setOpen] = useState(false);
-  const may = [useMay('ticket.edit'), useMay('ticket.create')].every(Boolean);
+  const hasPermission = [useMay('ticket.edit'), useMay('ticket.create')].every(Boolean);
   const places = (useQuery(queries.places()).data?.places ?? []).filter((place) => place.code !== ticket.site);
-  const offered = may && places.length > 0 && !ticket.archived && !isSet(ticket.movedTo);
+  const canTransfer = hasPermission && places.length > 0 && !ticket.archived && !isSet(ticket.movedTo);
   useShortcuts(
-    offered
+    canTransfer
       ? [
           {
             keys: '',
@@ -35,7 +35,7 @@ export function MoveButton({ ticket }: { ticket: TicketView }) {
         ]
       : [],
   );
-  if (!offered) return null;
+  if (!canTransfer) return null;
   return (
     <>
       <Tooltip label={t.moving.open}>
@@ -55,7 +55,7 @@ export function MoveButton({ ticket }: { ticket: TicketView }) {
         }}
         title={t.moving.title(numberOf(ticket))}
       >
-        <MoveForm
+        <TransferForm
           ticket={ticket}
           places={places}
           close={() => {
@@ -67,7 +67,7 @@ export function MoveButton({ ticket }: { ticket: TicketView }) {
   );
 }
 
-function MoveForm({
+function TransferForm({
   ticket,
   places,
   close,
@@ -118,7 +118,7 @@ function MoveForm({
   );
 }
 
-/** Where a ticket went, in place of all that could be done with it; or where it came from. */
+/** Shows the site to which a ticket was transferred, or from which it came. */
 export function Whereabouts({ ticket }: { ticket: TicketView }) {
   const t = useText();
   const { movedTo, movedFrom } = ticket;
@@ -128,9 +128,11 @@ export function Whereabouts({ ticket }: { ticket: TicketView }) {
         <Alert
           variant="light"
           icon={<IconArrowRight size={18} stroke={1.5} aria-hidden />}
-          title={isText(movedTo.number) ? t.moving.moved(movedTo.name, movedTo.number) : t.moving.moving(movedTo.name)}
+          title={
+            isNonEmpty(movedTo.number) ? t.moving.moved(movedTo.name, movedTo.number) : t.moving.moving(movedTo.name)
+          }
         >
-          {isText(movedTo.number) ? t.moving.movedHint : t.moving.movingHint}
+          {isNonEmpty(movedTo.number) ? t.moving.movedHint : t.moving.movingHint}
           {isSet(movedTo.ticket) && (
             <div>
               <RecordLink record={movedTo.ticket}>{movedTo.ticket.number ?? movedTo.ticket.title}</RecordLink>
@@ -157,6 +159,6 @@ function isSet<T>(value: T | null | undefined): value is T {
   return value !== null && value !== undefined;
 }
 
-function isText(value: string | null | undefined): value is string {
+function isNonEmpty(value: string | null | undefined): value is string {
   return isSet(value) && value !== '';
 }

@@ -15,7 +15,7 @@ import { Ago } from '@/ui/RelativeTime';
 import type { Tone } from '@/ui/tokens';
 import classes from './ticket.module.css';
 
-const looks: Record<SlaClock['state'], [Tone, Icon]> = {
+const appearance: Record<SlaClock['state'], [Tone, Icon]> = {
   running: ['busy', IconClock],
   paused: ['idle', IconPlayerPause],
   met: ['good', IconCircleCheck],
@@ -23,43 +23,43 @@ const looks: Record<SlaClock['state'], [Tone, Icon]> = {
   cancelled: ['idle', IconCircleOff],
 };
 
-const riskMs = 4 * 3_600_000;
+const atRiskMs = 4 * 3_600_000;
 
-/** How much of the time from start to due has gone, 0 to 1. */
+/** Returns the fraction of the time from start to due that has elapsed, from 0 to 1. */
 export function spentShare(start: string, due: string | null, now: Date): number {
   const [from, to] = [parseInstant(start), parseInstant(due)];
   if (from === null || to === null || to <= from) return 1;
   return Math.min(1, Math.max(0, (now.getTime() - from.getTime()) / (to.getTime() - from.getTime())));
 }
 
-/** The service-level clocks as thin bars, each with its due time and the words that explain it. */
+/** Shows a ticket's SLA timers as thin bars, each with its due time and an explanation. */
 export function Clocks({ clocks, start }: { clocks: readonly SlaClock[]; start: string }) {
   const t = useText();
   if (clocks.length === 0) return <span className="faint">{t.ticket.noClocks}</span>;
   return (
     <>
       {[...new Set(clocks.map((clock) => clock.name))].map((name) => (
-        <Promised key={name} clocks={clocks.filter((clock) => clock.name === name)} start={start} />
+        <SlaTarget key={name} clocks={clocks.filter((clock) => clock.name === name)} start={start} />
       ))}
     </>
   );
 }
 
-/** One promise: the clock that counts now, and those before it folded, because an update is due again after each answer. */
-function Promised({ clocks, start }: { clocks: readonly SlaClock[]; start: string }) {
+/** Shows the current timer of one SLA target and collapses its earlier ones. An update target restarts after each reply. */
+function SlaTarget({ clocks, start }: { clocks: readonly SlaClock[]; start: string }) {
   const t = useText();
-  const now = clocks.findLast(({ state }) => state === 'running' || state === 'paused') ?? clocks.at(-1);
-  if (now === undefined) return null;
-  const earlier = clocks.filter((clock) => clock !== now);
-  const missed = earlier.filter(({ state }) => state === 'breached').length;
+  const current = clocks.findLast(({ state }) => state === 'running' || state === 'paused') ?? clocks.at(-1);
+  if (current === undefined) return null;
+  const earlier = clocks.filter((clock) => clock !== current);
+  const breachedCount = earlier.filter(({ state }) => state === 'breached').length;
   return (
     <>
-      <Clock clock={now} start={start} />
+      <SlaTimer clock={current} start={start} />
       {earlier.length > 0 && (
         <details className={classes.earlier}>
-          <summary>{t.ticket.earlierClocks(earlier.length, missed)}</summary>
+          <summary>{t.ticket.earlierClocks(earlier.length, breachedCount)}</summary>
           {earlier.map((clock, i) => (
-            <Clock key={`${clock.due ?? ''}-${String(i)}`} clock={clock} start={start} />
+            <SlaTimer key={`${clock.due ?? ''}-${String(i)}`} clock={clock} start={start} />
           ))}
         </details>
       )}
@@ -67,26 +67,26 @@ function Promised({ clocks, start }: { clocks: readonly SlaClock[]; start: strin
   );
 }
 
-function Clock({ clock, start }: { clock: SlaClock; start: string }) {
+function SlaTimer({ clock, start }: { clock: SlaClock; start: string }) {
   const t = useText();
   const now = useNow();
   const [open, setOpen] = useState(false);
   const due = parseInstant(clock.due);
-  const near = clock.state === 'running' && due !== null && due.getTime() - now.getTime() < riskMs;
-  const [calm, Picture] = looks[clock.state];
-  const tone = near ? 'risk' : calm;
+  const atRisk = clock.state === 'running' && due !== null && due.getTime() - now.getTime() < atRiskMs;
+  const [baseTone, StateIcon] = appearance[clock.state];
+  const tone = atRisk ? 'risk' : baseTone;
   const ended = clock.state === 'met' || clock.state === 'cancelled';
-  const share = ended || clock.state === 'breached' ? 1 : spentShare(start, clock.due, now);
+  const fraction = ended || clock.state === 'breached' ? 1 : spentShare(start, clock.due, now);
   return (
     <div className={classes.clock} style={{ ['--tone' as string]: `var(--hf-${tone})` }}>
       <div className={classes.clockHead}>
-        <Picture size={14} stroke={1.5} color={`var(--hf-${tone})`} aria-hidden />
+        <StateIcon size={14} stroke={1.5} color={`var(--hf-${tone})`} aria-hidden />
         <span>{t.common.word(clock.label)}</span>
         <span className="muted">{t.ticket.clockState[clock.state]}</span>
         <span className={classes.clockWhen}>{due !== null && !ended && <Ago at={clock.due} />}</span>
       </div>
       <div className={classes.bar} aria-hidden>
-        <div className={classes.fill} style={{ width: `${String(Math.round(share * 100))}%` }} />
+        <div className={classes.fill} style={{ width: `${String(Math.round(fraction * 100))}%` }} />
       </div>
       {clock.explain !== '' && (
         <button

@@ -9,29 +9,31 @@ import { toastError } from '@/state/toasts';
 import { RecordLink } from '@/records/links';
 import classes from './ticket.module.css';
 
-interface FittingArticlesProps {
+interface SuggestedArticlesProps {
   ticket: TicketView;
-  /** the words that they have to fit */
+  /** The text to find articles for. */
   about: string;
-  /** the reply that they are offered for */
+  /** The reply being written. Articles that it already contains are left out. */
   written?: string;
-  /** begins a reply with what an article says */
+  /** Inserts an article's text into a reply. */
   answer: (text: string) => void;
 }
 
-/** Articles that may help with a ticket. One that is used is linked with it, so that its author sees how often it helps. */
-export function FittingArticles({ ticket, about, written, answer }: FittingArticlesProps) {
+/**
+ * Suggests knowledge articles for a ticket. An article that is used is linked to the ticket, so that its author sees how often it helps.
+ */
+export function FittingArticles({ ticket, about, written, answer }: SuggestedArticlesProps) {
   const t = useText();
   const client = useQueryClient();
-  const atWork = ticket.status.phase === 'open' || ticket.status.phase === 'paused';
+  const isOpen = ticket.status.phase === 'open' || ticket.status.phase === 'paused';
   const { data } = useQuery({
     ...queries.suggestedArticles(about),
-    enabled: atWork && about !== '',
+    enabled: isOpen && about !== '',
     placeholderData: keepPreviousData,
   });
-  const articles = (data?.articles ?? []).filter((one) => written?.includes(one.text.trim()) !== true);
-  if (!atWork || articles.length === 0) return null;
-  const use = async ({ article, text }: FittingArticle) => {
+  const articles = (data?.articles ?? []).filter((suggestion) => written?.includes(suggestion.text.trim()) !== true);
+  if (!isOpen || articles.length === 0) return null;
+  const insertArticle = async ({ article, text }: FittingArticle) => {
     answer(text);
     try {
       await api.link(ticket.id, { as: 'explained_in', to: article.id });
@@ -48,11 +50,11 @@ export function FittingArticles({ ticket, about, written, answer }: FittingArtic
     >
       <span className="muted">{t.ticket.articlesHint}</span>
       <ul>
-        {articles.map((one) => (
-          <li key={one.article.id}>
-            <RecordLink record={one.article} className="ellipsis" />
-            {one.helped > 0 && <span className="faint">{t.ticket.helped(one.helped)}</span>}
-            <Button size="compact-xs" variant="default" onClick={() => void use(one)}>
+        {articles.map((suggestion) => (
+          <li key={suggestion.article.id}>
+            <RecordLink record={suggestion.article} className="ellipsis" />
+            {suggestion.helped > 0 && <span className="faint">{t.ticket.helped(suggestion.helped)}</span>}
+            <Button size="compact-xs" variant="default" onClick={() => void insertArticle(suggestion)}>
               {t.ticket.answerWith}
             </Button>
           </li>

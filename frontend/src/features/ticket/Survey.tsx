@@ -9,40 +9,40 @@ import shared from '@/ui/area.module.css';
 import { Dialog } from '@/ui/Dialog';
 import { Section } from '@/ui/page';
 
-/** What the caller said of a resolved ticket; until they have, they can on this screen. */
+/** Shows the requester's satisfaction rating of a resolved ticket, or offers to record one. */
 export function Survey({ id, may }: { id: string; may: boolean }) {
-  const words = useText().figures;
+  const messages = useText().figures;
   const { open = false, rating, by } = useQuery(reportQueries.survey(id)).data ?? {};
-  const [asking, setAsking] = useState(false);
+  const [dialogOpen, setDialogOpen] = useState(false);
   if (!open || (rating === undefined && !may)) return null;
   return (
-    <Section title={words.survey} hint={by?.title}>
+    <Section title={messages.survey} hint={by?.title}>
       {rating === undefined ? (
         <Button
           size="compact-sm"
           variant="default"
           onClick={() => {
-            setAsking(true);
+            setDialogOpen(true);
           }}
         >
-          {words.ask}
+          {messages.ask}
         </Button>
       ) : (
         <p className={shared.said}>
           {[
-            words.marked(rating.mark),
-            rating.recommend !== undefined && words.recommended(rating.recommend),
+            messages.marked(rating.mark),
+            rating.recommend !== undefined && messages.recommended(rating.recommend),
             rating.text,
           ]
             .filter(Boolean)
             .join(' · ')}
         </p>
       )}
-      {asking && rating === undefined && (
-        <Asking
+      {dialogOpen && rating === undefined && (
+        <SurveyDialog
           id={id}
           onClose={() => {
-            setAsking(false);
+            setDialogOpen(false);
           }}
         />
       )}
@@ -53,32 +53,32 @@ export function Survey({ id, may }: { id: string; may: boolean }) {
 const scale = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, i) => String(from + i));
 const isText = (value: unknown) => typeof value === 'string';
 
-function Asking({ id, onClose }: { id: string; onClose: () => void }) {
+function SurveyDialog({ id, onClose }: { id: string; onClose: () => void }) {
   const t = useText();
-  const words = t.figures;
-  const [mark, setMark] = useState('');
+  const messages = t.figures;
+  const [score, setScore] = useState('');
   const [recommend, setRecommend] = useState('');
   const [text, setText, drop] = useDraft<string>(`${id}/survey`, '', isText);
-  const rating = useMutation({
+  const submitRating = useMutation({
     mutationFn: () =>
-      reportApi.rate(id, { mark: Number(mark), text, ...(recommend === '' ? {} : { recommend: Number(recommend) }) }),
+      reportApi.rate(id, { mark: Number(score), text, ...(recommend === '' ? {} : { recommend: Number(recommend) }) }),
     onSuccess: () => {
       drop();
     },
     onError: toastError,
   });
   return (
-    <Dialog opened onClose={onClose} title={words.survey}>
+    <Dialog opened onClose={onClose} title={messages.survey}>
       <Stack>
-        <Radio.Group label={words.mark} value={mark} onChange={setMark}>
+        <Radio.Group label={messages.mark} value={score} onChange={setScore}>
           <Group mt="xs">
-            {scale(1, 5).map((one) => (
-              <Radio key={one} size="md" value={one} label={one} />
+            {scale(1, 5).map((value) => (
+              <Radio key={value} size="md" value={value} label={value} />
             ))}
           </Group>
         </Radio.Group>
         <NativeSelect
-          label={words.recommend}
+          label={messages.recommend}
           data={['', ...scale(0, 10)]}
           value={recommend}
           onChange={(event) => {
@@ -86,16 +86,16 @@ function Asking({ id, onClose }: { id: string; onClose: () => void }) {
           }}
         />
         <Textarea
-          label={words.comment}
+          label={messages.comment}
           value={text}
           onChange={(event) => {
             setText(event.currentTarget.value);
           }}
         />
         <Button
-          disabled={mark === '' || rating.isPending}
+          disabled={score === '' || submitRating.isPending}
           onClick={() => {
-            rating.mutate();
+            submitRating.mutate();
           }}
         >
           {t.common.save}

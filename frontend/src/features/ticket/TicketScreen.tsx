@@ -53,20 +53,20 @@ import { Invitation, Traffic } from '@/entities/connection/MessageLog';
 import { Survey } from './Survey';
 import { connectionQueries } from '@/bridge/connections';
 
-/** What a list asks a ticket to open with. */
+/** The control to activate when a ticket is opened from a list. */
 export type TicketFocus = 'title' | 'status' | 'assign' | '';
 
 export function TicketScreen({ id, focus }: { id: string; focus: TicketFocus }) {
   const query = useQuery(queries.ticket(id));
   return (
     <Loaded query={query} screen>
-      {(ticket) => <TicketPage key={id} ticket={asLeft(ticket)} focus={focus} />}
+      {(ticket) => <TicketPage key={id} ticket={hideConflictsIfTransferred(ticket)} focus={focus} />}
     </Loaded>
   );
 }
 
-/** What stays of a moved ticket has nothing to decide: the values that lost went along as a note. */
-function asLeft(ticket: TicketView): TicketView {
+/** Hides the conflicts of a ticket that was transferred to another site. The losing values were sent with it as a note. */
+function hideConflictsIfTransferred(ticket: TicketView): TicketView {
   return ticket.status.phase === 'moved'
     ? { ...ticket, fields: ticket.fields.map((field) => ({ ...field, conflicts: [] })) }
     : ticket;
@@ -79,18 +79,18 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
   const mayEdit = useMay('ticket.edit');
   const [writeSignal, setWriteSignal] = useState(0);
   const [kind, setKind] = useState<ComposerKind>('reply');
-  const [composerRound, setComposerRound] = useState(0);
+  const [composerKey, setComposerKey] = useState(0);
   const [statusOpen, setStatusOpen] = useState(focus === 'status');
   const [titleSignal, setTitleSignal] = useState(focus === 'title' ? 1 : 0);
   const [assignSignal, setAssignSignal] = useState(0);
   const number = numberOf(ticket);
   const title = ticket.fields.find((field) => field.name === 'title');
-  const brought = ticket.fields.some((field) => field.name === 'source' && field.value !== null);
-  const author = ticket.createdBy?.title ?? (brought ? '' : t.common.system);
-  const unsharedForm =
+  const isImported = ticket.fields.some((field) => field.name === 'source' && field.value !== null);
+  const author = ticket.createdBy?.title ?? (isImported ? '' : t.common.system);
+  const isUnsyncedFormRequest =
     ticket.number === null && ticket.fields.some((field) => field.name === 'form' && (field.value ?? '') !== '');
   const mails = useQuery(connectionQueries.traffic(ticket.id)).data?.lines ?? [];
-  const mailed = mails.length > 0;
+  const hasMail = mails.length > 0;
   const description = ticket.fields.find((field) => field.name === 'description');
   const conflicts = ticket.fields.filter((field) => field.conflicts.length > 0).length;
 
@@ -99,46 +99,47 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
     rememberOpened({ id: ticket.id, kind: ticket.kind, title: ticket.title, number });
   }, [ticket.id, ticket.kind, ticket.title, number]);
 
-  const write = (next: ComposerKind) => {
+  const focusComposer = (next: ComposerKind) => {
     setKind(next);
     setWriteSignal((n) => n + 1);
   };
-  const own = (keys: string, label: string, run: () => void): Shortcut => ({ keys, label, group: 'ticket', run });
+  const shortcut = (keys: string, label: string, run: () => void): Shortcut => ({ keys, label, group: 'ticket', run });
   useShortcuts([
-    own('r', t.shortcuts.reply, () => {
-      write('reply');
+    shortcut('r', t.shortcuts.reply, () => {
+      focusComposer('reply');
     }),
-    own('n', t.shortcuts.note, () => {
-      write('note');
+    shortcut('n', t.shortcuts.note, () => {
+      focusComposer('note');
     }),
-    own('e', t.shortcuts.editRow, () => {
+    shortcut('e', t.shortcuts.editRow, () => {
       setTitleSignal((n) => n + 1);
     }),
-    own('a', t.shortcuts.assign, () => {
+    shortcut('a', t.shortcuts.assign, () => {
       setAssignSignal((n) => n + 1);
     }),
-    own('s', t.shortcuts.status, () => {
+    shortcut('s', t.shortcuts.status, () => {
       setStatusOpen(true);
     }),
   ]);
-  const begin = (said: ComposerKind) => (text: string) => {
-    writeDraft(`${ticket.id}/${said}`, { item: newId(), text });
-    setComposerRound((n) => n + 1);
-    write(said);
+  const prefillComposer = (entryKind: ComposerKind) => (text: string) => {
+    writeDraft(`${ticket.id}/${entryKind}`, { item: newId(), text });
+    setComposerKey((n) => n + 1);
+    focusComposer(entryKind);
   };
-  const useParkedText = begin('note');
-  const answerWith = begin('reply');
+  const prefillNote = prefillComposer('note');
+  const prefillReply = prefillComposer('reply');
 
-  const say = (said: ComposerKind, entry: NewEntry, along: readonly ChangeWish[]) => {
-    if (along.length === 0) return said === 'reply' ? api.reply(ticket.id, entry) : api.note(ticket.id, entry);
+  const sendEntry = (entryKind: ComposerKind, entry: NewEntry, extraMutations: readonly ChangeWish[]) => {
+    if (extraMutations.length === 0)
+      return entryKind === 'reply' ? api.reply(ticket.id, entry) : api.note(ticket.id, entry);
     const { item, ...value } = entry;
-    const appended: Mutation = { op: 'append', field: said === 'reply' ? 'replies' : 'notes', item, value };
-    return api.edit(ticket.id, { action: said, changes: [appended, ...along] });
+    const appended: Mutation = { op: 'append', field: entryKind === 'reply' ? 'replies' : 'notes', item, value };
+    return api.edit(ticket.id, { action: entryKind, changes: [appended, ...extraMutations] });
   };
 
   return (
     <div className={classes.page}>
-      <Top ticket={ticket} number={number} conflicts={conflicts} />
+      <TicketToolbar ticket={ticket} number={number} conflicts={conflicts} />
       <div className={classes.columns}>
         <div className={classes.scroll}>
           <article className={classes.main}>
@@ -164,7 +165,7 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
             <SinceDecided changed={ticket.sinceDecided ?? []} />
             {ticket.kind === 'incident' && <Major id={ticket.id} />}
             <RecentChanges id={ticket.id} />
-            {unsharedForm && ticket.approval === undefined && (
+            {isUnsyncedFormRequest && ticket.approval === undefined && (
               <Alert role="note" variant="light">
                 {t.requests.unshared}
               </Alert>
@@ -174,7 +175,7 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
                 key={parked.edit}
                 parked={parked}
                 dismiss={() => void edits.dismiss(parked.edit)}
-                useText={useParkedText}
+                useText={prefillNote}
                 here
               />
             ))}
@@ -186,26 +187,26 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
             {mails.map((line) => (
               <Invitation key={line.record.id} line={line} />
             ))}
-            <ProblemBehind ticket={ticket} answer={answerWith} />
+            <ProblemBehind ticket={ticket} answer={prefillReply} />
             <Parts ticket={ticket} />
             <Tasks
               record={ticket}
-              merged={(ticket.merged ?? []).map((one) => one.id)}
+              merged={(ticket.merged ?? []).map((source) => source.id)}
               may={!isElsewhere(ticket) && mayEdit}
             />
             <OnSite record={ticket} />
-            <FittingArticles ticket={ticket} about={ticket.title} answer={answerWith} />
+            <FittingArticles ticket={ticket} about={ticket.title} answer={prefillReply} />
             <Attachments id={ticket.id} />
             <Tabs defaultValue="conversation">
               <Tabs.List mb="sm">
                 <Tabs.Tab value="conversation">{t.ticket.conversation}</Tabs.Tab>
                 <Tabs.Tab value="history">{t.ticket.history}</Tabs.Tab>
-                {mailed && <Tabs.Tab value="mail">Mail</Tabs.Tab>}
+                {hasMail && <Tabs.Tab value="mail">Mail</Tabs.Tab>}
               </Tabs.List>
               <Tabs.Panel value="conversation">
                 <Conversation id={ticket.id} entries={ticket.conversation ?? []} answered />
               </Tabs.Panel>
-              {mailed && (
+              {hasMail && (
                 <Tabs.Panel value="mail">
                   <Traffic record={ticket} />
                 </Tabs.Panel>
@@ -215,11 +216,11 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
               </Tabs.Panel>
             </Tabs>
             <Composer
-              key={`${kind}-${String(composerRound)}`}
+              key={`${kind}-${String(composerKey)}`}
               id={ticket.id}
               kind={kind}
-              onKind={write}
-              say={say}
+              onKind={focusComposer}
+              say={sendEntry}
               takesFiles
               focusSignal={writeSignal}
               help={(text, add) => <WritingHelp ticket={ticket} text={text} add={add} />}
@@ -238,7 +239,7 @@ function TicketPage({ ticket, focus }: { ticket: TicketView; focus: TicketFocus 
   );
 }
 
-function Top({ ticket, number, conflicts }: { ticket: TicketView; number: string; conflicts: number }) {
+function TicketToolbar({ ticket, number, conflicts }: { ticket: TicketView; number: string; conflicts: number }) {
   const t = useText();
   const navigate = useNavigate();
   const mayEdit = useMay('ticket.edit');

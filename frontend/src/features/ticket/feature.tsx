@@ -2,11 +2,11 @@ import { wordOf } from '@/lib/search';
 import type { Feature, ScreenProps } from '@/records/feature';
 import { type TicketFocus, TicketScreen } from './TicketScreen';
 
-export const ticket: Feature = { screens: [{ path: '/tickets/$id', show: OneTicket }] };
+export const ticket: Feature = { screens: [{ path: '/tickets/$id', show: TicketRoute }] };
 
 const focuses: readonly TicketFocus[] = ['title', 'status', 'assign'];
 
-function OneTicket({ params, search }: ScreenProps) {
+function TicketRoute({ params, search }: ScreenProps) {
   const focus = wordOf(search['focus']);
-  return <TicketScreen id={params['id'] ?? ''} focus={focuses.find((one) => one === focus) ?? ''} />;
+  return <TicketScreen id={params['id'] ?? ''} focus={focuses.find((option) => option === focus) ?? ''} />;
 }

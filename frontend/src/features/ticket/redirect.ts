@@ -1,4 +1,4 @@
 import type { TicketView } from '@/bridge/api.gen';
 
-/** Whether the work on a ticket goes on at another site or in another ticket, so that nothing of it is decided here. */
+/** Reports whether a ticket was transferred to another site or merged into another ticket, so that work continues there. */
 export const isElsewhere = (ticket: TicketView): boolean => ['moved', 'merged'].includes(ticket.status.phase);

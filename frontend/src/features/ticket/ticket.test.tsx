@@ -33,8 +33,8 @@ const row = (part: Partial<ChangeView>): ChangeView => ({
   ...part,
 });
 
-const answers = (shown: TicketView, more: Record<string, unknown> = {}) => ({
-  'GET /tickets/r1': shown,
+const responses = (ticketView: TicketView, more: Record<string, unknown> = {}) => ({
+  'GET /tickets/r1': ticketView,
   'GET /records/r1/history': { changes: [row({})] },
   'GET /meta': meta,
   'GET /me': { person: ana, site: 'LYO', may: {} },
@@ -42,7 +42,7 @@ const answers = (shown: TicketView, more: Record<string, unknown> = {}) => ({
   ...more,
 });
 
-/** The kind of problems, as somebody sees it who may make them. */
+/** The problem kind as seen by a user who may create problems. */
 const problems: KindDetail = {
   shared: false,
   name: 'problem',
@@ -68,18 +68,18 @@ afterEach(() => {
   window.removeEventListener('keydown', handleKey);
 });
 
-async function open(shown: TicketView, more: Record<string, unknown> = {}) {
-  const asked = program(answers(shown, more));
+async function openTicket(ticketView: TicketView, more: Record<string, unknown> = {}) {
+  const requests = program(responses(ticketView, more));
   window.addEventListener('keydown', handleKey);
   await show(<TicketScreen id="r1" focus="" />);
   await screen.findByRole('heading', { level: 1, name: 'VPN drops' });
-  return asked;
+  return requests;
 }
 
 describe('the ticket page', () => {
-  it('shows what is linked in its own place, and offers a known error', async () => {
+  it("inserts a known error's workaround into a reply and links the problem", async () => {
     const cause = { id: 'p1', kind: 'problem', number: 'PRB-LYO-00001', provisional: '', title: 'A timer' };
-    const asked = await open(
+    const requests = await openTicket(
       ticket({
         fields: [
           ...ticket({}).fields,
@@ -101,14 +101,16 @@ describe('the ticket page', () => {
     await userEvent.click(screen.getByRole('button', { name: 'Answer with it' }));
     expect(await screen.findByDisplayValue('Dial in again')).toBeVisible();
     await waitFor(() => {
-      expect(asked.find((one) => one.path === '/records/r1/links' && one.method === 'POST')?.body).toEqual({
+      expect(
+        requests.find((request) => request.path === '/records/r1/links' && request.method === 'POST')?.body,
+      ).toEqual({
         as: 'caused_by',
         to: 'p1',
       });
     });
   });
 
-  it('makes one problem of an incident and of those that say the same', async () => {
+  it('creates one problem from an incident and similar ones', async () => {
     const incident = (id: string, title: string) => ({
       id,
       kind: 'incident',
@@ -117,7 +119,7 @@ describe('the ticket page', () => {
       title,
     });
     const incidents = [incident('r1', 'VPN drops'), incident('r2', 'VPN drops every hour')];
-    const asked = await open(ticket({}), {
+    const requests = await openTicket(ticket({}), {
       'GET /kinds': { kinds: [problems] },
       'GET /records/r1/links': { links: [], meanings: [] },
       'GET /problems/known-errors': { errors: [] },
@@ -129,12 +131,14 @@ describe('the ticket page', () => {
     expect(screen.getByText('VPN drops every hour')).toBeVisible();
     await userEvent.click(screen.getByRole('button', { name: 'Make a problem of them' }));
     await waitFor(() => {
-      expect(asked.find((one) => one.path === '/problems/behind')?.body).toEqual({ incidents: ['r1', 'r2'] });
+      expect(requests.find((request) => request.path === '/problems/behind')?.body).toEqual({
+        incidents: ['r1', 'r2'],
+      });
     });
   });
 
-  it('shows the conversation with the events between folded', async () => {
-    await open(
+  it('shows the conversation with the events in between collapsed', async () => {
+    await openTicket(
       ticket({
         conversation: [
           entry({}),
@@ -157,7 +161,7 @@ describe('the ticket page', () => {
   });
 
   it('writes a note by keyboard, keeps it as a draft, and sends it once under its own id', async () => {
-    const asked = await open(ticket(), {
+    const requests = await openTicket(ticket(), {
       'POST /tickets/r1/note': () => problem(507, 'disk_full', 'The disk is full.'),
     });
     await userEvent.keyboard('n');
@@ -167,17 +171,17 @@ describe('the ticket page', () => {
     });
     await userEvent.type(box, 'checked{Control>}{Enter}{/Control}');
     await waitFor(() => {
-      expect(asked.some((one) => one.path === '/tickets/r1/note')).toBe(true);
+      expect(requests.some((request) => request.path === '/tickets/r1/note')).toBe(true);
     });
     expect(box).toHaveValue('checked');
     program(
-      answers(ticket(), {
+      responses(ticket(), {
         'POST /tickets/r1/note': ticket({
           conversation: [entry({ kind: 'note', text: 'checked', html: '<p>checked</p>' })],
         }),
       }),
     );
-    const first = asked.find((one) => one.path === '/tickets/r1/note')?.body as { item: string };
+    const first = requests.find((request) => request.path === '/tickets/r1/note')?.body as { item: string };
     await userEvent.click(screen.getByRole('button', { name: 'Add note' }));
     await waitFor(() => {
       expect(box).toHaveValue('');
@@ -185,7 +189,7 @@ describe('the ticket page', () => {
     expect(first.item).toMatch(/^[0-9a-f-]{36}$/);
   });
 
-  it('folds the updates that were due before, and says when only what is still due is due', async () => {
+  it('collapses earlier update timers, and shows no due time for those that were met', async () => {
     const update = (due: string, state: 'met' | 'running' | 'breached') => ({
       name: 'next_update',
       label: 'Next update',
@@ -198,17 +202,17 @@ describe('the ticket page', () => {
       update('2026-03-10T13:00:00Z', 'breached'),
       update('2026-03-10T14:00:00Z', 'running'),
     ];
-    await open(ticket({ clocks }));
-    const [now, ...folded] = screen.getAllByText('Next update');
-    expect(now).toBeVisible();
-    for (const one of folded) expect(one).not.toBeVisible();
+    await openTicket(ticket({ clocks }));
+    const [current, ...collapsed] = screen.getAllByText('Next update');
+    expect(current).toBeVisible();
+    for (const timer of collapsed) expect(timer).not.toBeVisible();
     await userEvent.click(screen.getByText('2 earlier, 1 missed'));
-    for (const one of folded) expect(one).toBeVisible();
+    for (const timer of collapsed) expect(timer).toBeVisible();
     const times = (state: string) => screen.getByText(state).parentElement?.querySelectorAll('time').length;
     expect([times('Running'), times('Missed'), times('Met')]).toEqual([1, 1, 0]);
   });
 
-  it('sets a priority by hand only with a reason, and lets it follow impact and urgency again', async () => {
+  it('requires a reason to override the priority, and can remove the override', async () => {
     const fields = [
       field('priority', {
         type: 'choice',
@@ -224,7 +228,7 @@ describe('the ticket page', () => {
       'GET /me': { person: ana, site: 'LYO', may: { 'ticket.override': true } },
       'POST /records/r1/changes': ticket({}, fields),
     };
-    const asked = await open(
+    const requests = await openTicket(
       ticket(
         { priority: { key: '2', label: 'High', reason: 'Impact high, urgency medium.', overridden: true } },
         fields,
@@ -236,7 +240,8 @@ describe('the ticket page', () => {
     const form = within(await screen.findByRole('dialog'));
     await userEvent.click(form.getByRole('button', { name: 'Set the priority by hand' }));
     expect(await form.findByText('Reason for the priority is required.')).toBeVisible();
-    const changes = () => asked.filter((one) => one.path === '/records/r1/changes').map((one) => one.body);
+    const changes = () =>
+      requests.filter((request) => request.path === '/records/r1/changes').map((request) => request.body);
     expect(changes()).toEqual([]);
     await userEvent.type(form.getByRole('textbox', { name: /Reason for the priority/ }), 'The board meets');
     await userEvent.click(form.getByRole('button', { name: 'Set the priority by hand' }));
@@ -260,8 +265,8 @@ describe('the ticket page', () => {
     });
   });
 
-  it('offers no other priority to who may not set one', async () => {
-    await open(ticket({}, [field('priority', { value: '2' }), field('priority_reason')]), {
+  it('hides the priority override from users without permission', async () => {
+    await openTicket(ticket({}, [field('priority', { value: '2' }), field('priority_reason')]), {
       'GET /me': { person: ana, site: 'LYO', may: { 'ticket.override': false } },
     });
     await waitFor(() => {
@@ -269,8 +274,8 @@ describe('the ticket page', () => {
     });
   });
 
-  it('offers only the ways on that are allowed, and asks for what they need', async () => {
-    const asked = await open(
+  it('enables only the allowed transitions and asks for their required fields', async () => {
+    const requests = await openTicket(
       ticket({
         next: [
           {
@@ -293,33 +298,35 @@ describe('the ticket page', () => {
     await userEvent.type(within(form).getByRole('textbox', { name: /Resolution/ }), 'Done');
     await userEvent.click(within(form).getByRole('button', { name: 'Resolved' }));
     await waitFor(() => {
-      expect(asked.find((one) => one.method === 'POST' && one.path === '/records/r1/changes')?.body).toEqual({
+      expect(
+        requests.find((request) => request.method === 'POST' && request.path === '/records/r1/changes')?.body,
+      ).toEqual({
         action: 'transition',
         changes: [{ op: 'transition', to: 'resolved', from: 'new', with: { resolution_text: 'Done' } }],
       });
     });
   });
 
-  it('takes the ticket once by a double click, with the assignee that was shown', async () => {
-    const asked = await open(ticket(), { 'POST /tickets/r1/take': ticket() });
+  it('takes the ticket only once on a double click, sending the assignee that was shown', async () => {
+    const requests = await openTicket(ticket(), { 'POST /tickets/r1/take': ticket() });
     await userEvent.dblClick(await screen.findByRole('button', { name: 'Take' }));
     await waitFor(() => {
-      const taken = asked.filter((one) => one.path === '/tickets/r1/take');
-      expect(taken.map((one) => one.body)).toEqual([{ expectedAssignee: null }]);
+      const taken = requests.filter((request) => request.path === '/tickets/r1/take');
+      expect(taken.map((request) => request.body)).toEqual([{ expectedAssignee: null }]);
     });
   });
 
-  it('says when a newer version is needed to see all of it, and nothing where that is not so', async () => {
-    await open(ticket({ newer: true }));
+  it('shows the update notice only if the ticket needs a newer version', async () => {
+    await openTicket(ticket({ newer: true }));
     expect(screen.getByRole('note', { name: 'Needs a newer version' })).toHaveTextContent(
       'update Holdfast on this device',
     );
     vi.unstubAllGlobals();
-    await open(ticket({ newer: false }));
-    expect(screen.getAllByRole('note', { name: 'Needs a newer version' })).toHaveLength(1); // the first one's
+    await openTicket(ticket({ newer: false }));
+    expect(screen.getAllByRole('note', { name: 'Needs a newer version' })).toHaveLength(1); // Left over from the first render.
   });
 
-  it('says when the ticket is not here', async () => {
+  it('reports a ticket that is not on this device', async () => {
     program({ 'GET /tickets/r1': () => problem(404, 'not_found', 'This record is not on this device.') });
     await show(<TicketScreen id="r1" focus="" />);
     expect(await screen.findByRole('alert')).toHaveTextContent('This record is not on this device.');
@@ -328,7 +335,7 @@ describe('the ticket page', () => {
 });
 
 describe('weave', () => {
-  it('puts events between what was said, each run together', () => {
+  it('groups consecutive events between the conversation entries', () => {
     const strands = weave(
       [entry({ item: 'a', at: '2026-03-10T11:20:00Z' }), entry({ item: 'b', at: '2026-03-10T11:50:00Z' })],
       [
@@ -347,7 +354,7 @@ describe('weave', () => {
   });
 });
 
-describe('spentShare', () => {
+describe('elapsedFraction', () => {
   const now = new Date('2026-03-10T12:00:00Z');
   it.each([
     ['2026-03-10T11:00:00Z', '2026-03-10T13:00:00Z', 0.5],

@@ -12,18 +12,18 @@ interface TicketsScreenProps {
   query: RecordQuery;
   onQuery: (query: RecordQuery) => void;
   title: string;
-  /** shows this kind alone */
+  /** Restricts the list to this kind. */
   only?: TicketKind;
 }
 
 function ticketColumns(t: Catalogue, language: Language): RecordColumn[] {
-  const named = (row: RecordRow) => (row.kind === 'request' ? t.tickets.request : t.tickets.incident);
+  const kindLabel = (row: RecordRow) => (row.kind === 'request' ? t.tickets.request : t.tickets.incident);
   const kind: RecordColumn = {
     id: 'kind',
     label: t.tickets.kind,
-    reads: named,
+    reads: kindLabel,
     unsorted: true,
-    cell: named,
+    cell: kindLabel,
   };
   return [
     ...namedColumns(t, language, [
@@ -42,19 +42,19 @@ function ticketColumns(t: Catalogue, language: Language): RecordColumn[] {
   ];
 }
 
-const ticketWords = (t: Catalogue): Partial<ListWords> => ({ ...t.tickets, newOne: t.frame.newTicket });
+const ticketListTexts = (t: Catalogue): Partial<ListWords> => ({ ...t.tickets, newOne: t.frame.newTicket });
 
 const tickets: Listing = {
   kinds: ['incident', 'request'],
   address: '/tickets',
   name: 'tickets',
   columns: ticketColumns,
-  words: ticketWords,
+  words: ticketListTexts,
   above: { team: HandoverNotes },
 };
 const requests: Listing = { ...tickets, kinds: ['request'], address: '/requests' };
 
-/** Every ticket this device holds. */
+/** Lists all tickets on this device. */
 export function TicketsScreen({ query, onQuery, title, only }: TicketsScreenProps) {
   const navigate = useNavigate();
   return (

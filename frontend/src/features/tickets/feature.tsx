@@ -4,10 +4,10 @@ import { useLanguage } from '@/state/language';
 import type { Feature, ScreenProps } from '@/records/feature';
 import { TicketsScreen } from './TicketsScreen';
 
-const ticketsWords = { en: 'Tickets', de: 'Tickets' };
-const requestsWords = { en: 'Requests', de: 'Anfragen' };
+const ticketsLabel = { en: 'Tickets', de: 'Tickets' };
+const requestsLabel = { en: 'Requests', de: 'Anfragen' };
 
-/** The lists of tickets; a single one and the form have their own folders. */
+/** The ticket lists. The ticket page and the new-ticket form are separate features. */
 export const tickets: Feature = {
   kinds: [
     {
@@ -26,7 +26,7 @@ export const tickets: Feature = {
       kind: 'request',
       icon: IconShoppingBag,
       one: { en: 'Request', de: 'Anfrage' },
-      many: requestsWords,
+      many: requestsLabel,
       list: { to: '/requests' },
       page: '/tickets/$id',
       form: { to: '/tickets/new', search: { kind: 'request' } },
@@ -35,7 +35,7 @@ export const tickets: Feature = {
       imported: true,
     },
     {
-      kind: 'view', // chosen above the lists, and no place of its own
+      kind: 'view', // Selected above the lists; it has no navigation entry.
       icon: IconBookmark,
       one: { en: 'Saved view', de: 'Gespeicherte Ansicht' },
       many: { en: 'Saved views', de: 'Gespeicherte Ansichten' },
@@ -44,19 +44,19 @@ export const tickets: Feature = {
     },
   ],
   places: [
-    { to: '/tickets', label: ticketsWords, icon: IconInbox, key: 't' },
-    { to: '/requests', label: requestsWords, icon: IconShoppingBag, key: 'r' },
+    { to: '/tickets', label: ticketsLabel, icon: IconInbox, key: 't' },
+    { to: '/requests', label: requestsLabel, icon: IconShoppingBag, key: 'r' },
   ],
   screens: [
-    { path: '/tickets', show: Tickets },
-    { path: '/requests', show: Requests },
+    { path: '/tickets', show: TicketsRoute },
+    { path: '/requests', show: RequestsRoute },
   ],
 };
 
-function Tickets({ search, setSearch }: ScreenProps) {
+function TicketsRoute({ search, setSearch }: ScreenProps) {
   return (
     <TicketsScreen
-      title={ticketsWords[useLanguage()]}
+      title={ticketsLabel[useLanguage()]}
       query={readTicketQuery(search)}
       onQuery={(next) => {
         setSearch(ticketParams(next));
@@ -65,10 +65,10 @@ function Tickets({ search, setSearch }: ScreenProps) {
   );
 }
 
-function Requests({ search, setSearch }: ScreenProps) {
+function RequestsRoute({ search, setSearch }: ScreenProps) {
   return (
     <TicketsScreen
-      title={requestsWords[useLanguage()]}
+      title={requestsLabel[useLanguage()]}
       only="request"
       query={readTicketQuery(search)}
       onQuery={(next) => {

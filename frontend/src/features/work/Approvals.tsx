@@ -10,22 +10,22 @@ import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import classes from './work.module.css';
 
-/** What others asked for and this person has to decide on, the most urgent first. On a line, y approves and d refuses. */
+/** Lists the approvals waiting for the current user, most urgent first. On the focused row, y approves and d rejects. */
 export function Approvals() {
-  const asked = useQuery(queries.approvals()).data ?? [];
-  return asked.length === 0 ? null : <Asked asked={asked} />;
+  const approvals = useQuery(queries.approvals()).data ?? [];
+  return approvals.length === 0 ? null : <ApprovalList asked={approvals} />;
 }
 
-function Asked({ asked }: { asked: readonly AskedOf[] }) {
+function ApprovalList({ asked }: { asked: readonly AskedOf[] }) {
   const t = useText();
   const language = useLanguage();
-  // The keys do not move on by themselves: a second y must not approve what nobody has read.
+  // The focus does not advance by itself, so that a second y cannot approve something unread.
   const [focused, setFocused] = useState(asked[0]?.record.id);
   return (
     <Section title={t.requests.waits} hint={asked.length}>
       <ul className={classes.lines} aria-label={t.requests.waits}>
         {asked.map(({ record, approval, change }) => (
-          // The line only notes that something in it has the focus.
+          // The handler only tracks which row contains the focus.
           // eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
           <li
             key={record.id}

@@ -9,7 +9,7 @@ import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import classes from './work.module.css';
 
-/** Articles that this person answers for and that wait: for a review, or for an answer to a reader. */
+/** Lists the user's articles that are due for review or have unanswered feedback. */
 export function Articles() {
   const t = useText();
   const language = useLanguage();

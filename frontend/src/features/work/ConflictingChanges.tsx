@@ -5,7 +5,7 @@ import { numberOf, RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import classes from './work.module.css';
 
-/** The changes of this person that get in the way of others, which nobody may have known when both were planned. */
+/** Lists the user's changes that have schedule conflicts, which may not have been visible when they were planned. */
 export function Clashing() {
   const t = useText();
   const changes = useQuery(queries.conflictingChanges()).data ?? [];

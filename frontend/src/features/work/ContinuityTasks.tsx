@@ -9,18 +9,21 @@ import { MajorLines } from '@/entities/continuity/MajorIncidentLines';
 import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 
-/** What continuity asks of this person: major incidents to decide on or to follow up, exercises, their number, this device's pack. */
+/**
+ * Lists the user's continuity tasks: major incidents to confirm or lead, exercises due, contact details to confirm and problems with this
+ * device's emergency pack.
+ */
 export function Preparedness() {
   const t = useText();
   const language = useLanguage();
   const { majors = [], exercises = [], confirm, pack } = useQuery(continuityQueries.active()).data ?? {};
-  const own = majors.filter((one) => one.yours || one.major.status === 'candidate');
-  if (own.length + exercises.length === 0 && confirm === undefined && pack === undefined) return null;
+  const relevantMajors = majors.filter((entry) => entry.yours || entry.major.status === 'candidate');
+  if (relevantMajors.length + exercises.length === 0 && confirm === undefined && pack === undefined) return null;
   return (
     <Section title={t.continuity.title}>
       {confirm !== undefined && <ConfirmContact own={confirm} />}
       <ul className={shared.lines}>
-        <MajorLines majors={own} />
+        <MajorLines majors={relevantMajors} />
         {exercises.map(({ plan, due }) => (
           <li key={plan.id}>
             <RecordLink record={plan} className={shared.wide ?? ''} />

@@ -12,14 +12,14 @@ import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import classes from './work.module.css';
 
-/** Contracts that this person answers for and on which notice has to be given soon, if ever. */
+/** Lists the user's contracts whose notice deadline is approaching. */
 export function Contracts() {
   const t = useText();
   const language = useLanguage();
   const client = useQueryClient();
   const reminders = useQuery(queries.contractReminders()).data ?? [];
   if (reminders.length === 0) return null;
-  const later = (id: string) => {
+  const snooze = (id: string) => {
     api.acknowledgeReminder(id, siteZone()).then((record) => {
       updateCachedRecord(client, record);
     }, toastError);
@@ -27,21 +27,22 @@ export function Contracts() {
   return (
     <Section title={t.contracts.reminders} hint={t.contracts.remindersHint}>
       <ul className={classes.lines} aria-label={t.contracts.reminders}>
-        {reminders.map((one) => (
-          <li key={one.contract.id} className={classes.contract}>
+        {reminders.map((reminder) => (
+          <li key={reminder.contract.id} className={classes.contract}>
             <IconFileText size={16} stroke={1.5} aria-hidden />
-            <span className="num muted">{one.contract.number ?? ''}</span>
-            <RecordLink record={one.contract} className={classes.decisionTitle ?? ''} />
-            <span className={classes.risk} title={t.contracts.sendBy(namedDay(one.sendBy, language))}>
-              {t.contracts.noticeUntil} {namedDay(one.noticeUntil, language)}, {t.contracts.daysLeft(one.daysLeft)}
+            <span className="num muted">{reminder.contract.number ?? ''}</span>
+            <RecordLink record={reminder.contract} className={classes.decisionTitle ?? ''} />
+            <span className={classes.risk} title={t.contracts.sendBy(namedDay(reminder.sendBy, language))}>
+              {t.contracts.noticeUntil} {namedDay(reminder.noticeUntil, language)},{' '}
+              {t.contracts.daysLeft(reminder.daysLeft)}
             </span>
             <Button
               size="compact-xs"
               variant="default"
               title={t.contracts.laterHint}
-              aria-label={`${t.contracts.later}: ${one.contract.title ?? ''}`}
+              aria-label={`${t.contracts.later}: ${reminder.contract.title ?? ''}`}
               onClick={() => {
-                later(one.contract.id);
+                snooze(reminder.contract.id);
               }}
             >
               {t.contracts.later}

@@ -7,7 +7,7 @@ import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import { MorePart, usePart } from '@/ui/ShowMore';
 
-/** What this person has to review, read or answer. */
+/** Lists the records that the user has to review, read or answer. */
 export function Due() {
   const t = useText();
   const language = useLanguage();

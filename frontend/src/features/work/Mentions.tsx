@@ -7,7 +7,7 @@ import { numberOf, RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import classes from './work.module.css';
 
-/** Where somebody asked this person to look; nothing where there is nothing. */
+/** Lists the records in which the user was mentioned. Renders nothing if there are none. */
 export function Mentions() {
   const t = useText();
   const mentions = useQuery(queries.mentions()).data?.mentions ?? [];

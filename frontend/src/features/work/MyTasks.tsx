@@ -14,9 +14,9 @@ import { PendingDot } from '@/ui/PendingDot';
 import { tick } from '@/records/page/Tasks';
 import classes from './work.module.css';
 
-const shownMax = 12;
+const maxShown = 12;
 
-/** What this person has to do on whatever record, and what their team has to do and nobody has taken. */
+/** Lists the user's open tasks and their team's unassigned tasks. */
 export function MyTasks() {
   const t = useText();
   return (
@@ -29,18 +29,18 @@ export function MyTasks() {
 
 interface OpenTasksProps {
   view: StandingView;
-  /** only those that nobody has taken */
+  /** Shows only unassigned tasks. */
   free?: boolean;
   title: string;
   hint: string;
 }
 
-/** Open tasks with the way to tick them off; nothing where there are none. */
+/** Lists open tasks with checkboxes to complete them. Renders nothing if there are none. */
 function OpenTasks({ view, free = false, title, hint }: OpenTasksProps) {
   const t = useText();
   const filter = free ? ['status:open', 'assignee:-'] : ['status:open'];
   const request = { view, filter, sort: 'due_on', fields: ['due_on', 'task_for'] };
-  const { data } = useQuery(queries.recordPage(['task'], request, 0, shownMax));
+  const { data } = useQuery(queries.recordPage(['task'], request, 0, maxShown));
   if (data === undefined || data.rows.length === 0) return null;
   return (
     <Section
@@ -54,20 +54,20 @@ function OpenTasks({ view, free = false, title, hint }: OpenTasksProps) {
     >
       <ul className={classes.lines} aria-label={title}>
         {data.rows.map((row) => (
-          <Line key={row.id} row={row} />
+          <TaskRow key={row.id} row={row} />
         ))}
       </ul>
     </Section>
   );
 }
 
-function Line({ row }: { row: RecordRow }) {
+function TaskRow({ row }: { row: RecordRow }) {
   const t = useText();
   const now = useNow();
   const client = useQueryClient();
   const due = typeof row.values['due_on'] === 'string' ? row.values['due_on'] : null;
   const late = (parseInstant(due)?.getTime() ?? Infinity) < now.getTime();
-  const about = row.values['task_for'];
+  const parentId = row.values['task_for'];
   return (
     <li className={classes.task}>
       <Checkbox
@@ -78,14 +78,14 @@ function Line({ row }: { row: RecordRow }) {
       />
       <RecordLink record={row} className={classes.decisionTitle ?? ''} />
       {row.pending && <PendingDot />}
-      {typeof about === 'string' && <About id={about} />}
+      {typeof parentId === 'string' && <ParentLink id={parentId} />}
       <span className={late ? classes.bad : 'muted'}>{due !== null && <Ago at={due} />}</span>
     </li>
   );
 }
 
-/** The record that a task belongs to. */
-function About({ id }: { id: string }) {
+/** Links to the record that a task belongs to. */
+function ParentLink({ id }: { id: string }) {
   const { data } = useQuery(queries.basicRecord(id));
   return data === undefined ? null : (
     <RecordLink record={data} className="muted ellipsis">

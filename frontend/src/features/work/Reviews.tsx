@@ -6,7 +6,7 @@ import { numberOf, RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import classes from './work.module.css';
 
-/** The emergency changes of this person that nobody has looked back on yet. */
+/** Lists the user's emergency changes that still need a post-implementation review. */
 export function Reviews() {
   const t = useText();
   const language = useLanguage();

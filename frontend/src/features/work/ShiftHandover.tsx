@@ -13,7 +13,7 @@ import { toast, toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
 import { handoverLines } from './handoverLines';
 
-/** The way to leave the next shift a note, which begins with what it has to look at. */
+/** Opens a form for a handover note to the next shift, prefilled with the tickets that need attention. */
 export function HandOver() {
   const t = useText();
   const [open, setOpen] = useState(false);
@@ -45,11 +45,11 @@ function NoteForm({ close }: { close: () => void }) {
   const [chosen, setTeam] = useState<string | null>(null);
   const team = chosen ?? teams[0]?.id ?? '';
   const { data } = useQuery(queries.handoverTickets(team));
-  const [written, setWritten] = useState<string | null>(null);
-  const text = written ?? (data === undefined ? '' : handoverLines(t, language, data, now));
+  const [editedText, setEditedText] = useState<string | null>(null);
+  const text = editedText ?? (data === undefined ? '' : handoverLines(t, language, data, now));
   const [busy, setBusy] = useState(false);
-  const id = useRef(newId()); // made once, so that trying again leaves no second note
-  const leave = async (event: SubmitEvent<HTMLFormElement>) => {
+  const id = useRef(newId()); // Generated once, so that a retry creates no duplicate note.
+  const submit = async (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
     if (busy || text.trim() === '') return;
     setBusy(true);
@@ -65,12 +65,12 @@ function NoteForm({ close }: { close: () => void }) {
     setBusy(false);
   };
   return (
-    <form onSubmit={(event) => void leave(event)} style={{ display: 'grid', gap: 12 }}>
+    <form onSubmit={(event) => void submit(event)} style={{ display: 'grid', gap: 12 }}>
       {teams.length > 0 && (
         <Select
           label={t.handover.team}
           data={[
-            ...teams.map((one) => ({ value: one.id, label: one.title })),
+            ...teams.map((option) => ({ value: option.id, label: option.title })),
             { value: everyone, label: t.handover.everyone },
           ]}
           value={team === '' ? everyone : team}
@@ -89,7 +89,7 @@ function NoteForm({ close }: { close: () => void }) {
         maxRows={18}
         data-autofocus
         onChange={(event) => {
-          setWritten(event.currentTarget.value);
+          setEditedText(event.currentTarget.value);
         }}
       />
       <Group gap={8}>

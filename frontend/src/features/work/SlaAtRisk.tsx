@@ -6,9 +6,9 @@ import { RecordLink } from '@/records/links';
 import { Section } from '@/ui/page';
 import classes from './work.module.css';
 
-const shownMax = 8;
+const maxShown = 8;
 
-/** Tickets whose clocks have come to a step of their service level, or over the end, next due first. */
+/** Lists the tickets that have reached an SLA escalation step or breached a target, by due time. */
 export function RunningOut() {
   const t = useText();
   const notices = useQuery(queries.slaNotifications()).data ?? [];
@@ -16,7 +16,7 @@ export function RunningOut() {
   return (
     <Section title={t.levels.runningOut} hint={t.levels.runningOutHint}>
       <ul className={classes.lines} aria-label={t.levels.runningOut}>
-        {notices.slice(0, shownMax).map(({ id, record, party, label, step, due }) => (
+        {notices.slice(0, maxShown).map(({ id, record, party, label, step, due }) => (
           <li key={id} className={classes.approval}>
             <span className="num muted">{record.number ?? ''}</span>
             <RecordLink record={record} className={classes.decisionTitle ?? ''} />

@@ -6,9 +6,9 @@ import { useMyself } from '@/state/metadata';
 import { Section } from '@/ui/page';
 import { TicketLines } from '@/entities/ticket/TicketLines';
 
-const shownMax = 12;
+const maxShown = 12;
 
-/** The tickets that this person watches and on which something happened last; nothing where there are none. */
+/** Lists the tickets that the user watches, most recently updated first. Renders nothing if there are none. */
 export function Watched() {
   const t = useText();
   const me = useMyself()?.id ?? '';
@@ -18,7 +18,7 @@ export function Watched() {
     sort: '-changedAt',
   };
   const { data } = useQuery({
-    ...queries.recordPage(['incident', 'request'], request, 0, shownMax),
+    ...queries.recordPage(['incident', 'request'], request, 0, maxShown),
     enabled: me !== '',
   });
   if (data === undefined || data.rows.length === 0) return null;

@@ -29,24 +29,24 @@ import { Watched } from './WatchedTickets';
 import classes from './work.module.css';
 import { Due } from './DueItems';
 
-const shownMax = 12;
-const decisionsMax = 6;
+const maxShown = 12;
+const maxConflictsShown = 6;
 
-/** What waits for this person: decisions, own tickets by next due, and what nobody has taken. */
+/** The My work screen: everything that waits for the user, their tickets by due time, and the unassigned queue. */
 export function WorkScreen() {
   const t = useText();
   const mine = useQuery(queries.ticketPage({ view: 'mine', sort: 'due' }, 0, 50));
-  const free = useQuery(queries.ticketPage({ view: 'unassigned', sort: 'due' }, 0, shownMax));
+  const unassigned = useQuery(queries.ticketPage({ view: 'unassigned', sort: 'due' }, 0, maxShown));
   const navigate = useNavigate();
   return (
     <Page title={t.tickets.work.title} actions={<HandOver />}>
       <div className={classes.columns}>
         <div>
           <HandoverNotes />
-          <Drafts />
+          <TicketDrafts />
           <Mentions />
           <Approvals />
-          <Decisions />
+          <SyncConflicts />
           <Clashing />
           <Reviews />
           <RunningOut />
@@ -87,9 +87,9 @@ export function WorkScreen() {
           <Section
             title={t.tickets.work.unassigned}
             hint={t.tickets.work.unassignedHint}
-            action={<SeeAll view="unassigned" total={free.data?.total ?? 0} />}
+            action={<SeeAll view="unassigned" total={unassigned.data?.total ?? 0} />}
           >
-            <Loaded query={free} lines={4}>
+            <Loaded query={unassigned} lines={4}>
               {({ rows }) =>
                 rows.length === 0 ? (
                   <Empty compact title={t.tickets.work.queueEmpty} />
@@ -107,7 +107,7 @@ export function WorkScreen() {
           </Section>
         </div>
         <aside className={classes.side}>
-          <Recent />
+          <RecentActivity />
         </aside>
       </div>
     </Page>
@@ -123,11 +123,11 @@ function SeeAll({ view, total }: { view: StandingView; total: number }) {
   );
 }
 
-function Drafts() {
+function TicketDrafts() {
   const t = useText();
   const navigate = useNavigate();
-  const open = draftsOf('new-').filter(({ key }) => /^new-(incident|request)(\/|$)/.test(key));
-  return open.map((draft) => (
+  const drafts = draftsOf('new-').filter(({ key }) => /^new-(incident|request)(\/|$)/.test(key));
+  return drafts.map((draft) => (
     <div key={draft.key} className={classes.draft}>
       <span>{t.tickets.savedDraft}</span>
       <Button
@@ -143,8 +143,8 @@ function Drafts() {
   ));
 }
 
-/** Decisions as lines: what they are about, with the way to where both values stand. */
-function Decisions() {
+/** Lists the user's sync conflicts and parked edits, with a link to the screen that resolves them. */
+function SyncConflicts() {
   const t = useText();
   const { data } = useQuery(queries.conflicts(true));
   const conflicts = data?.conflicts ?? [];
@@ -175,7 +175,7 @@ function Decisions() {
       }
     >
       <ul className={classes.lines} aria-label={t.tickets.work.decisions}>
-        {lines.slice(0, decisionsMax).map(({ key, icon: Picture, record, words }) => (
+        {lines.slice(0, maxConflictsShown).map(({ key, icon: Picture, record, words }) => (
           <li key={key} className={classes.decision}>
             <Picture size={16} stroke={1.5} aria-hidden />
             <span className="num muted">{record.number ?? ''}</span>
@@ -188,20 +188,20 @@ function Decisions() {
   );
 }
 
-function Recent() {
+function RecentActivity() {
   const t = useText();
   const recent = useQuery(queries.recentActivity());
   return (
     <Section title={t.tickets.work.recent}>
       <Loaded query={recent} lines={5}>
         {({ changes }) => {
-          // What a site begins with is nobody's work.
+          // The starter records of a new site are not anybody's activity.
           const work = workOf((changes ?? []).filter((row) => row.action !== 'starter'));
           return work.length === 0 ? (
             <Empty compact title={t.tickets.work.noRecent} />
           ) : (
             <ul className={classes.recent}>
-              {work.slice(0, shownMax).map((rows, i) => (
+              {work.slice(0, maxShown).map((rows, i) => (
                 <EditLine key={`${rows[0]?.edit ?? ''}-${String(i)}`} rows={rows} withRecord />
               ))}
             </ul>

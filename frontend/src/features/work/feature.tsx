@@ -7,12 +7,12 @@ import { WorkScreen } from './WorkScreen';
 
 export const work: Feature = {
   places: [
-    { to: '/my-work', label: { en: 'My work', de: 'Meine Arbeit' }, icon: IconBriefcase, key: 'm', badge: Waiting },
+    { to: '/my-work', label: { en: 'My work', de: 'Meine Arbeit' }, icon: IconBriefcase, key: 'm', badge: MyWorkCount },
   ],
   screens: [{ path: '/my-work', show: WorkScreen }],
 };
 
-function Waiting() {
+function MyWorkCount() {
   const tickets = useQuery(queries.ticketCount({ view: 'mine' })).data ?? 0;
   const mentions = useQuery(queries.mentions()).data?.mentions ?? [];
   const approvals = useQuery(queries.approvals()).data ?? [];

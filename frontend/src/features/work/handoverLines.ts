@@ -3,15 +3,18 @@ import type { Catalogue } from '@/lib/i18n';
 import { exactTime } from '@/lib/time';
 import { numberOf } from '@/records/links';
 
-/** A line of Markdown for each ticket, with dates, since the note may be read on another day. Numbers become links there. */
+/**
+ * Returns a Markdown list item per ticket for a handover note. Dates are absolute because the note may be read on another day, and ticket
+ * numbers become links when it is rendered.
+ */
 export function handoverLines(t: Catalogue, language: string, shift: AttentionList, now: Date): string {
-  const why = ({ heldUntil, due }: AttentionView) => {
+  const reasonFor = ({ heldUntil, due }: AttentionView) => {
     const at = new Date(heldUntil ?? due ?? now);
     const when = exactTime(at, language);
     if (heldUntil !== undefined) return t.handover.held(when);
     return at < now ? t.handover.overdue(when) : t.handover.due(when);
   };
-  const lines = shift.tickets.map((one) => `${numberOf(one)} ${one.title} (${why(one)})`);
+  const lines = shift.tickets.map((ticket) => `${numberOf(ticket)} ${ticket.title} (${reasonFor(ticket)})`);
   if (shift.moreComing > 0) lines.push(t.handover.moreComing(shift.moreComing));
   if (shift.moreOverdue > 0) lines.push(t.handover.moreOverdue(shift.moreOverdue));
   return lines.map((line) => `- ${line}\n`).join('');
