@@ -4297,10 +4297,10 @@ export interface components {
             more: number;
             /**
              * Format: date-time
-             * @description of an emergency that waits for its review
+             * @description the deadline, for an emergency change that awaits review
              */
             reviewBy?: string;
-            /** @description the first 20 incidents on what it touched, from its start until three days after its end */
+            /** @description the first 20 incidents on impacted records, from its start until three days after its end */
             suspects: components["schemas"]["LinkedView"][];
         };
         Agenda: {
@@ -4309,9 +4309,9 @@ export interface components {
             /** @description you are its chair */
             chairing: boolean;
             inSession: boolean;
-            /** @description the first to begin first */
+            /** @description earliest start first */
             items: components["schemas"]["AgendaItem"][];
-            /** @description who has let the chair note their answers */
+            /** @description the attendees, whose votes the chair may record */
             present: components["schemas"]["Ref"][];
         };
         AgendaItem: {
@@ -4319,27 +4319,27 @@ export interface components {
             change: components["schemas"]["LinkedView"];
             /**
              * Format: int64
-             * @description while it waits for approval
+             * @description the number of schedule conflicts, while the change awaits approval
              */
             clashes: number;
             emergency: boolean;
-            /** @description what was noted of it in this meeting */
+            /** @description the minutes on this change in this meeting */
             minutes: string[];
             /** @enum {string} */
             part: "decide" | "review" | "preapproved" | "discussed";
             /**
              * Format: date-time
-             * @description of an emergency
+             * @description the review deadline of an emergency change
              */
             reviewBy?: string;
             risk: string;
-            /** @description whose answer yours is as well */
+            /** @description the approvers for whom your vote also counts */
             speakFor: components["schemas"]["Ref"][];
             /** Format: date-time */
             start: string | null;
         };
         AgreedTarget: {
-            /** @description in whose open time */
+            /** @description the calendar whose business hours count */
             calendar: string;
             /** @description the service level that it is part of */
             level: string;
@@ -4356,7 +4356,7 @@ export interface components {
             count: number;
             /** Format: date-time */
             end?: string;
-            /** @description in words */
+            /** @description as display text */
             severity: string;
             /** Format: date-time */
             start: string;
@@ -4369,23 +4369,23 @@ export interface components {
             record: components["schemas"]["LinkedView"];
             /**
              * Format: int64
-             * @description with the losses that are left; null without a loss or a rate
+             * @description the annual cost including the remaining expected losses; null without a loss or a rate
              */
             yearly: number | null;
         };
         Analysis: {
             contradictions: components["schemas"]["Contradiction"][];
-            /** @description all that it cannot work without, the nearest first */
+            /** @description all its hard dependencies, nearest first */
             needs: components["schemas"]["Need"][];
         };
         AnswerPartsInputBody: {
-            /** @description tells what would happen, and changes nothing */
+            /** @description report what would happen, and change nothing */
             dry?: boolean;
-            /** @description the ticket too whose parts they are */
+            /** @description include the parent ticket */
             itself?: boolean;
-            /** @description the resolution code that they are resolved with; left out, they stay open */
+            /** @description a resolution code with which to resolve them; if omitted, they stay open */
             resolve?: string;
-            /** @description what the callers are told */
+            /** @description the reply to the requesters */
             text: string;
         };
         AnswersInputBody: {
@@ -4395,7 +4395,7 @@ export interface components {
             };
         };
         ApprovalGroup: {
-            /** @description its votes are advice */
+            /** @description the group's votes are not binding */
             advisory?: boolean;
             label: string;
             /** Format: int64 */
@@ -4409,31 +4409,31 @@ export interface components {
         ApprovalView: {
             /** @description it has no approver, and you may assign one */
             assignable?: boolean;
-            /** @description the time of those who are asked is over, and your answer decides alone */
+            /** @description the deadline has passed, and your vote alone decides */
             escalated?: boolean;
-            /** @description in whose place you would decide */
+            /** @description the approver on whose behalf you would vote */
             for?: components["schemas"]["Ref"];
             groups: components["schemas"]["ApprovalGroup"][];
             /**
              * Format: int64
-             * @description votes given after it was decided; they are kept and count for nothing
+             * @description the number of votes cast after the decision; they are kept but not counted
              */
             late: number;
-            /** @description whether you are asked, or stand in for somebody who is */
+            /** @description whether you can vote, as an approver or a delegate */
             may: boolean;
             /** @description nobody is eligible to approve; it is routed as soon as somebody is */
             noApprover?: boolean;
-            /** @description whether a decision is still asked for */
+            /** @description whether the round still accepts votes */
             open: boolean;
             /** @enum {string} */
             outcome: "waiting" | "approved" | "refused";
             /** @description the ids of the approvers whose pending approval you may reassign */
             reassignable?: string[];
-            /** @description goes back with a vote, so that it holds for what was shown */
+            /** @description send it back with a vote, so that the vote applies to the round that was shown */
             round: string;
             /**
              * Format: date-time
-             * @description from then on whoever may approve by their role may decide alone
+             * @description the deadline, after which anybody with an approver role can decide alone
              */
             until?: string;
         };
@@ -4442,22 +4442,22 @@ export interface components {
             of: number;
             /**
              * Format: int64
-             * @description over the last seconds; 0: not known yet
+             * @description the recent rate; 0 if unknown
              */
             perSecond: number;
             /**
              * Format: int64
-             * @description how many are here; when all are, their history follows
+             * @description the number of records received; their history follows afterwards
              */
             records: number;
             /**
              * Format: int64
-             * @description until all records are here; 0: not known yet, or they are
+             * @description until all records are received; 0 if unknown or complete
              */
             secondsLeft: number;
         };
         ArticleView: {
-            /** @description who has to agree, and how it stands */
+            /** @description the approvers and their votes */
             approval?: components["schemas"]["ApprovalView"];
             archived: boolean;
             /** Format: date-time */
@@ -4469,27 +4469,27 @@ export interface components {
             fields: components["schemas"]["FieldView"][];
             /**
              * Format: int64
-             * @description tickets that were done with it
+             * @description the number of tickets resolved with it
              */
             helped: number;
             html: string;
             id: string;
             kind: string;
-            /** @description it holds what only a newer Holdfast shows; that is kept, and shared unchanged */
+            /** @description it has data that only a newer Holdfast can show; that data is kept and synced unchanged */
             newer?: boolean;
             next: components["schemas"]["Step"][];
             number: string | null;
             /**
              * Format: int64
-             * @description changes to this record that are not yet agreed
+             * @description the number of tentative edits to this record
              */
             pending: number;
             provisional: string;
-            /** @description what readers said of it, the earliest first */
+            /** @description reader feedback, oldest first */
             remarks: components["schemas"]["RemarkView"][];
-            /** @description somebody has to see whether it is still right */
+            /** @description the article is due for review */
             reviewDue: boolean;
-            /** @description what a decision on this record judges, as it is shown here: hand it back with the step */
+            /** @description a token for the values that a decision on this record depends on; send it back with the transition */
             sight?: string;
             site: string;
             space: string;
@@ -4497,7 +4497,7 @@ export interface components {
         };
         AskedOf: {
             approval: components["schemas"]["ApprovalView"];
-            /** @description where it is a change */
+            /** @description present if the record is a change */
             change?: components["schemas"]["ChangeBrief"];
             record: components["schemas"]["Ref"];
         };
@@ -4505,14 +4505,14 @@ export interface components {
             records: components["schemas"]["AskedOf"][];
         };
         AttachInputBody: {
-            /** @description type and subtype; application/octet-stream when left out */
+            /** @description type and subtype; defaults to application/octet-stream */
             media?: string;
             name: string;
-            /** @description of the content, in hexadecimal; other content is refused */
+            /** @description the hexadecimal hash of the content; content that does not match is rejected */
             sha256?: string;
-            /** @description of a signature: what is signed, as the visits' statement says */
+            /** @description for a signature: the statement returned with the visits */
             signed?: string;
-            /** @description of a signature: who gives it */
+            /** @description for a signature: the person who signs */
             signer?: string;
             /** Format: int64 */
             size: number;
@@ -4528,18 +4528,18 @@ export interface components {
             item: string;
             media: string;
             name: string;
-            /** @description the merged ticket on which it hangs; its path is that ticket's */
+            /** @description the merged ticket to which it is attached; use that ticket's id in its path */
             on?: components["schemas"]["Ref"];
-            /** @description not yet agreed */
+            /** @description not committed yet */
             pending: boolean;
-            /** @description may be shown in place */
+            /** @description an image that can be shown inline */
             picture: boolean;
             /**
              * Format: int64
-             * @description bytes that are here
+             * @description bytes downloaded so far
              */
             received: number;
-            /** @description of a signature: who gave it */
+            /** @description for a signature: the person who signed */
             signer?: string;
             /** Format: int64 */
             size: number;
@@ -4555,12 +4555,12 @@ export interface components {
         AttentionList: {
             /**
              * Format: int64
-             * @description tickets beyond these that are due or taken up again in the shift
+             * @description further tickets that are due or come off hold during the shift
              */
             moreComing: number;
             /**
              * Format: int64
-             * @description tickets beyond these that are overdue already
+             * @description further tickets that are already overdue
              */
             moreOverdue: number;
             tickets: components["schemas"]["AttentionView"][];
@@ -4568,15 +4568,15 @@ export interface components {
         AttentionView: {
             /**
              * Format: date-time
-             * @description when its next clock runs out
+             * @description its next SLA deadline
              */
             due?: string;
             /**
              * Format: date-time
-             * @description when it is taken up again
+             * @description when its hold ends
              */
             heldUntil?: string;
-            /** @description of an asset: the name of its class's picture, such as laptop */
+            /** @description for an asset: the icon of its class, such as laptop */
             icon?: string;
             id: string;
             kind: string;
@@ -4596,7 +4596,7 @@ export interface components {
         };
         AuditView: {
             findings: components["schemas"]["LinkedView"][];
-            /** @description none without a seed */
+            /** @description empty if the audit has no seed */
             samples: components["schemas"]["AuditSample"][];
         };
         Backup: {
@@ -4619,20 +4619,20 @@ export interface components {
             spaces: number;
             /**
              * Format: int64
-             * @description changes in it that were not agreed yet
+             * @description the number of tentative edits in it
              */
             waiting: number;
         };
         BackupInputBody: {
-            /** @description a whole path on this computer; the file must not exist */
+            /** @description an absolute path on this computer; the file must not exist */
             file: string;
         };
         BehindInputBody: {
-            /** @description of the problem; title and service are those of the first incident when left out */
+            /** @description the problem's fields; title and service default to those of the first incident */
             fields?: {
                 [key: string]: unknown;
             };
-            /** @description ids */
+            /** @description the ids of the incidents */
             incidents: string[] | null;
         };
         BillingHistory: {
@@ -4656,7 +4656,7 @@ export interface components {
         };
         Board: {
             columns: components["schemas"]["BoardColumn"][];
-            /** @description filters that mean nothing any more */
+            /** @description filters that were ignored because they are no longer valid */
             leftOut?: string[];
         };
         BoardColumn: {
@@ -4664,29 +4664,29 @@ export interface components {
             count: number;
             key: string;
             label: string;
-            /** @description of a state: open, paused, resolved or closed */
+            /** @description for a state: open, paused, resolved or closed */
             phase?: string;
-            /** @description the first ones; the others are had from the list by a filter */
+            /** @description the first records; filter the list to get the rest */
             records: components["schemas"]["Row"][];
         };
         BookInputBody: {
             /**
              * Format: int64
-             * @description pieces that come in; below zero: that are taken out
+             * @description the quantity received; negative for a withdrawal
              */
             amount: number;
-            /** @description the visit, ticket or other record that they are used for, or come back from */
+            /** @description the visit, ticket or other record for which they are used, or from which they are returned */
             for?: string;
         };
         BookYear: {
             /**
              * Format: int64
-             * @description the value when it ended; 0 for what is not here any more
+             * @description the closing book value; 0 after disposal
              */
             after: number;
             /**
              * Format: int64
-             * @description the value when the year began; of what was bought in it, the price
+             * @description the opening book value; the price if it was bought in that year
              */
             before: number;
             /** @description its first day */
@@ -4716,17 +4716,17 @@ export interface components {
             from: string;
             /** Format: int64 */
             paid: number;
-            /** @description in words */
+            /** @description as display text */
             period: string;
             service?: components["schemas"]["Ref"];
-            /** @description not included */
+            /** @description the end of the period, exclusive */
             to: string;
         };
         BudgetList: {
             /** @description the newest months first */
             budgets: components["schemas"]["BudgetLine"][];
             currency: string;
-            /** @description what is left out */
+            /** @description costs that are not included, and why */
             notes?: string[];
         };
         BundleChunkInputBody: {
@@ -4752,18 +4752,18 @@ export interface components {
         };
         BundleInfo: {
             bundle: string;
-            /** @description something was not here before */
+            /** @description the bundle contained something new */
             changed: boolean;
             /**
              * Format: int64
-             * @description sections that are encrypted for others
+             * @description sections that are encrypted for other devices
              */
             closed: number;
             cluster: string;
             device: components["schemas"]["NamedID"];
             /** Format: int64 */
             files: number;
-            /** @description parts that wait for others */
+            /** @description parts that are stored until the missing ones arrive */
             here: number[];
             /** Format: date-time */
             made: string;
@@ -4776,7 +4776,7 @@ export interface components {
             /** @description parts that were read */
             read: number[];
             site?: string;
-            /** @description what is in the parts that were read now */
+            /** @description the content of the parts that were just read */
             spaces: components["schemas"]["BundleSpace"][];
             taken: components["schemas"]["BundleTaken"][];
             trouble?: components["schemas"]["Trouble"];
@@ -4801,31 +4801,31 @@ export interface components {
             files: components["schemas"]["BundleFileRead"][];
         };
         BundleReading: {
-            /** @description ids of files that were handed in */
+            /** @description the ids of uploaded files */
             files: string[] | null;
-            /** @description only say what is inside, and change nothing */
+            /** @description only inspect the content, and change nothing */
             look?: boolean;
         };
         BundleSpace: {
             /**
              * Format: int64
-             * @description agreed changes, one by one
+             * @description individual committed edits
              */
             agreed: number;
-            /** @description the number of the first of them */
+            /** @description the first commit number */
             from?: string;
             generation: string;
-            /** @description the writer no longer kept agreed changes that a reader may lack */
+            /** @description the writer no longer had some committed edits that a recipient may need */
             incomplete: boolean;
             space: string;
-            /** @description the number of the last */
+            /** @description the last commit number */
             to?: string;
             /**
              * Format: int64
-             * @description changes that were not agreed when the bundle was made
+             * @description edits that were tentative when the bundle was written
              */
             waiting: number;
-            /** @description the agreed state as a whole */
+            /** @description contains a snapshot of the committed state */
             whole: boolean;
         };
         BundleTaken: {
@@ -4837,39 +4837,39 @@ export interface components {
             agreedNew: number;
             /**
              * Format: int64
-             * @description changes that were set aside for a person
+             * @description edits that were parked for review
              */
             aside: number;
             /** Format: int64 */
             known: number;
             /**
              * Format: int64
-             * @description waiting changes that could not be taken
+             * @description tentative edits that could not be imported
              */
             left: number;
             /**
              * Format: int64
-             * @description waiting changes that were not here
+             * @description tentative edits that were new to this device
              */
             new: number;
             space: string;
             whole: boolean;
-            /** @description why something was left */
+            /** @description why something was not imported */
             why: components["schemas"]["Trouble"][];
         };
         BundleWish: {
             /**
-             * @description agreed changes: those beyond what its readers are known to hold, all, or none; lacking when left out
+             * @description which committed edits to include: lacking (the default; those that the recipients are not known to have), all or none
              * @enum {string}
              */
             commits?: "lacking" | "all" | "none";
-            /** @description the id of the device that it is made for; any device when left out */
+            /** @description the id of the target device; defaults to any device */
             for?: string;
             /** @description leave attached files out */
             noFiles?: boolean;
             /**
              * Format: int64
-             * @description how large one part may be, at least 4 MiB; one part of any size when left out
+             * @description the maximum size of a part, at least 4 MiB; defaults to a single part
              */
             partBytes?: number;
         };
@@ -4902,7 +4902,7 @@ export interface components {
         };
         Calendar: {
             days: components["schemas"]["CalendarDay"][];
-            /** @description filters that mean nothing any more */
+            /** @description filters that were ignored because they are no longer valid */
             leftOut?: string[];
             /** @description the time zone of the days */
             zone: string;
@@ -4912,7 +4912,7 @@ export interface components {
             count: number;
             /** @example 2026-12-01 */
             day: string;
-            /** @description the first ones of the day; the others are had from the list by a filter */
+            /** @description the first records of the day; filter the list to get the rest */
             records: components["schemas"]["CalendarEntry"][];
         };
         CalendarEntry: {
@@ -4929,7 +4929,7 @@ export interface components {
             /** Format: date-time */
             due: string | null;
             id: string;
-            /** @description a person who is not here any more */
+            /** @description the person is inactive */
             inactive?: boolean;
             kind: string;
             number: string | null;
@@ -4940,7 +4940,7 @@ export interface components {
             priority: string | null;
             priorityLabel?: string;
             provisional: string;
-            /** @description a person's roles, as people call them */
+            /** @description the labels of a person's roles */
             roles?: string[];
             service: components["schemas"]["Ref"] | null;
             site: string;
@@ -4950,7 +4950,7 @@ export interface components {
             tags: string[];
             team: components["schemas"]["Ref"] | null;
             title: string;
-            /** @description who has the thing */
+            /** @description the person who uses the asset */
             user?: components["schemas"]["Ref"];
         };
         CallTree: {
@@ -4967,25 +4967,25 @@ export interface components {
             service: components["schemas"]["Ref"] | null;
             /** Format: date-time */
             to: string;
-            /** @description what all their titles say */
+            /** @description the words that all their titles have in common */
             words: string[];
         };
         CandidateList: {
             candidates: components["schemas"]["Candidate"][];
         };
         Care: {
-            /** @description the newest proven backup of this device */
+            /** @description the newest verified backup of this device */
             backup?: components["schemas"]["Backup"];
-            /** @description where the next backup may go */
+            /** @description a suggested path for the next backup */
             backupFile: string;
             checks: components["schemas"]["Check"][] | null;
-            /** @description the recovery key can be made on this device */
+            /** @description the recovery key can be created on this device */
             makesKeys: boolean;
-            /** @description this person may make backups and keys, and change the group of nodes */
+            /** @description the user may create backups and keys, and change the cluster's membership */
             mayManage: boolean;
-            /** @description this device takes part in agreeing, so its backup is the cluster's */
+            /** @description this device is a node of the Raft cluster, so its backup covers the cluster */
             node: boolean;
-            /** @description when the cluster was begun anew, oldest first */
+            /** @description past recoveries of the cluster, oldest first */
             recoveries: components["schemas"]["Recovery"][];
             /**
              * Format: date-time
@@ -4996,7 +4996,7 @@ export interface components {
         ChangeBrief: {
             /**
              * Format: int64
-             * @description while it waits for approval
+             * @description the number of schedule conflicts, while the change awaits approval
              */
             clashes: number;
             emergency: boolean;
@@ -5020,27 +5020,27 @@ export interface components {
             action?: string;
             /** @description as for one record; fields that a transition requires are filled only where empty */
             changes?: components["schemas"]["ChangeWish"][];
-            /** @description tells what would happen, and changes nothing */
+            /** @description report what would happen, and change nothing */
             dry?: boolean;
-            /** @description all records of a list, also of pages that nobody has seen */
+            /** @description selects all records of a list, on all its pages */
             list?: components["schemas"]["ManyChoice"];
-            /** @description the key of a macro whose changes and texts each gets */
+            /** @description the key of a macro to apply to each record */
             macro?: string;
-            /** @description ids; or else all records of a list */
+            /** @description record ids; give either these or list */
             records?: string[];
-            /** @description the key of a ready text that each gets with its own names filled in, and with what the text changes */
+            /** @description the key of a canned response to apply to each record, with its placeholders filled in */
             reply?: string;
         };
         ChangeNotice: {
             /** @description their e-mail addresses */
             addresses: string[];
-            /** @description who uses or owns what it touches, or what hangs on that, and who watches it */
+            /** @description the users and owners of impacted records, and the change's watchers */
             people: components["schemas"]["Ref"][];
-            /** @description they were told since its state or its times last changed */
+            /** @description a notice was sent since its state or times last changed */
             sent: boolean;
             text: string;
             /**
-             * @description before, during or after; empty: there is nothing to tell yet
+             * @description before, during or after; empty if there is nothing to announce yet
              * @enum {string}
              */
             when: "" | "before" | "during" | "after";
@@ -5073,29 +5073,29 @@ export interface components {
             edit?: string;
             /** @description claim: the value that the author saw */
             expected?: string | null;
-            /** @description left out for a transition: the field that follows the life cycle */
+            /** @description for a transition it defaults to the workflow state field */
             field?: string;
             from?: string;
             item?: string;
             /** @enum {string} */
             op: "set" | "text" | "add" | "remove" | "append" | "count" | "transition" | "claim" | "archive" | "restore" | "settle";
-            /** @description the field's seen, as it was shown to the author */
+            /** @description the field's seen value, as shown to the author */
             seen?: string[];
-            /** @description transition: the record's sight, as it was shown to the author; a decision on something that changed since is refused */
+            /** @description for transition: the record's sight value, as shown to the author; the decision is rejected if the record has changed since */
             sight?: string;
             to?: string;
             value?: unknown;
-            /** @description transition: the fields that belong to the step */
+            /** @description for transition: the fields set together with it */
             with?: {
                 [key: string]: unknown;
             };
         };
         Check: {
-            /** @description what it is about: a node's name, a folder */
+            /** @description the subject, such as a node's name or a folder */
             about?: string;
             /**
              * Format: int64
-             * @description what the sentence counts: days, nodes, changes
+             * @description the number in the message, such as days, nodes or edits
              */
             count?: number;
             name: string;
@@ -5115,7 +5115,7 @@ export interface components {
         };
         Choice: {
             hint?: string;
-            /** @description the name of its picture, such as laptop */
+            /** @description the name of its icon, such as laptop */
             icon?: string;
             key: string;
             label: string;
@@ -5131,32 +5131,32 @@ export interface components {
             clashes: components["schemas"]["ClashView"][];
             /**
              * Format: date-time
-             * @description the next time without a clash; null: now, never within 60 days, or it has no dates
+             * @description the next time without a conflict; null if there is no conflict now, no free time within 60 days, or the change has no dates
              */
             free: string | null;
         };
         ClashView: {
-            /** @description of this change */
+            /** @description the asset of this change */
             asset: components["schemas"]["Ref"] | null;
-            /** @description the change cannot be planned there: only an emergency could, for a reason */
+            /** @description only an emergency change with a reason can be scheduled at this time */
             blocks: boolean;
             /**
-             * @description person: whoever does it does both; window: it is outside of the time for maintenance
+             * @description person: the same person implements both; window: the change is outside the maintenance window
              * @enum {string}
              */
             kind: "asset" | "related" | "person" | "window" | "blackout";
-            /** @description of the time for maintenance or the blackout */
+            /** @description the name of the maintenance window or blackout */
             label?: string;
             /**
              * Format: int64
-             * @description for how long, rounded up
+             * @description the duration, rounded up
              */
             minutes: number;
-            /** @description the other change; null for a time in which the change is, or is not */
+            /** @description the other change; null for a maintenance window or a blackout */
             other: components["schemas"]["LinkedView"] | null;
-            /** @description the same in one sentence */
+            /** @description a description in one sentence */
             reason: string;
-            /** @description what the other change touches, where it is another asset */
+            /** @description the asset of the other change, if it differs */
             touches: components["schemas"]["Ref"] | null;
         };
         ClashingChange: {
@@ -5178,21 +5178,21 @@ export interface components {
         ClockNotice: {
             /**
              * Format: date-time
-             * @description when it came to that
+             * @description when the threshold was reached
              */
             at: string;
             /** @enum {string} */
             clock: "first_response" | "next_update" | "resolution" | "approval" | "agreement";
             /** Format: date-time */
             due?: string;
-            /** @description stays the same, so that nobody is told twice */
+            /** @description a stable id, so that clients do not notify twice */
             id: string;
-            /** @description what people call the clock */
+            /** @description the label of the SLA clock */
             label: string;
-            /** @description of an agreement: the team or supplier */
+            /** @description for an agreement: the team or supplier */
             party?: string;
             record: components["schemas"]["Ref"];
-            /** @description such as 75% or 30 minutes before; left out where the promise is broken */
+            /** @description the threshold, such as 75% or 30 minutes before; absent for a breach */
             step?: string;
         };
         ClockNotices: {
@@ -5224,12 +5224,12 @@ export interface components {
         };
         ConfigEdited: {
             commit: string;
-            /** @description what is passed over, such as names of a newer version */
+            /** @description ignored content, such as keys of a newer version */
             notices: components["schemas"]["ConfigProblem"][];
             problems: components["schemas"]["ConfigProblem"][];
         };
         ConfigEffectsInputBody: {
-            /** @description looks at every record, however long that takes; otherwise at the newest 5,000 */
+            /** @description examine every record, however long it takes, instead of the newest 5,000 */
             all?: boolean;
             path?: string;
             text?: string;
@@ -5237,7 +5237,7 @@ export interface components {
         ConfigFile: {
             commit: string;
             path: string;
-            /** @description what the file may contain, in words */
+            /** @description a description of what the file may contain */
             schema?: string;
             text: string;
         };
@@ -5255,12 +5255,12 @@ export interface components {
             size: number;
         };
         ConfigForm: {
-            /** @description of a calendar: when it is open next; of a recurring record: when it is made next */
+            /** @description for a calendar: its next opening hours; for a recurring record: its next occurrences */
             opens: components["schemas"]["OpenSpan"][];
             problems: components["schemas"]["ConfigProblem"][];
-            /** @description the file; what the form did not change stands as it stood, comments included */
+            /** @description the file's text; parts that the form did not change are preserved, including comments */
             text: string;
-            /** @description what the file says; empty while it cannot be read */
+            /** @description the parsed content; empty if the file is invalid */
             value: {
                 [key: string]: unknown;
             };
@@ -5270,7 +5270,7 @@ export interface components {
         ConfigFormInputBody: {
             path: string;
             text: string;
-            /** @description what the file is to say; left out, it is only read */
+            /** @description the new content; if omitted, the file is only parsed */
             value?: {
                 [key: string]: unknown;
             };
@@ -5280,7 +5280,7 @@ export interface components {
         };
         ConfigPlace: {
             means: string;
-            /** @description the file's path, with * for a name of one's own */
+            /** @description the file's path, where * stands for a name of your choice */
             pattern: string;
         };
         ConfigProblem: {
@@ -5290,16 +5290,16 @@ export interface components {
             file: string;
             /** Format: int64 */
             line: number;
-            /** @description what is allowed and looks most like what stands there */
+            /** @description the most similar valid value */
             meant?: string;
             what: string;
         };
         ConfigShape: {
-            /** @description what a new one begins with, such as the built-in life cycle of a kind; mostly empty */
+            /** @description the initial text of a new file, such as a kind's built-in workflow; usually empty */
             begin: string;
-            /** @description what it is for; empty where a file of this name has no meaning */
+            /** @description the file's purpose; empty if the path is not supported */
             means: string;
-            /** @description every name that it may hold, with what it takes */
+            /** @description every key that it may contain, with its type */
             outline: string;
         };
         ConfigStatus: {
@@ -5308,12 +5308,12 @@ export interface components {
             commit: string;
             draft: components["schemas"]["DraftStatus"];
             files: components["schemas"]["ConfigFileInfo"][];
-            /** @description what is passed over, such as names of a newer version */
+            /** @description ignored content, such as keys of a newer version */
             notices: components["schemas"]["ConfigProblem"][];
             problems: components["schemas"]["ConfigProblem"][];
             /** Format: date-time */
             publishedAt: string | null;
-            /** @description what else could be configured, in files that the draft does not have */
+            /** @description supported files that the draft does not have */
             unused: components["schemas"]["ConfigPlace"][];
         };
         ConfirmInputBody: {
@@ -5327,7 +5327,7 @@ export interface components {
             record: components["schemas"]["Ref"];
             /** @enum {string} */
             rule: "register" | "text" | "set" | "list" | "counter" | "state" | "number" | "unique";
-            /** @description hand it back with the change that settles the conflict */
+            /** @description send it back with the edit that resolves the conflict */
             seen: string[];
             shown: components["schemas"]["Held"];
             /** @enum {string} */
@@ -5337,7 +5337,7 @@ export interface components {
             connections: components["schemas"]["ConnectionView"][];
         };
         ConnectionJob: {
-            /** @description the other side's own words */
+            /** @description the remote system's response */
             answer?: string;
             /** @enum {string} */
             direction: "in" | "out";
@@ -5355,25 +5355,25 @@ export interface components {
             hasSecret: boolean;
             jobs: components["schemas"]["ConnectionJob"][];
             paused: boolean;
-            /** @description of a directory: the last one */
+            /** @description for a directory: the last sync */
             run?: components["schemas"]["DirectoryRun"];
             /**
              * Format: int64
-             * @description mails or calls that have not gone out
+             * @description the number of emails or webhook calls not sent yet
              */
             waiting: number;
         };
         Contact: {
             email?: string;
             name: string;
-            /** @description their record; left out for somebody whom nobody has added */
+            /** @description the id of their record; absent if they have none */
             person?: string;
             phone?: string;
         };
         Contradiction: {
             analysis: components["schemas"]["Ref"];
             /**
-             * @description what it needs is back later, or loses more; or its own objective is later than can be borne
+             * @description rto: a dependency recovers later; rpo: a dependency loses more data; harm: its own RTO exceeds the tolerable downtime
              * @enum {string}
              */
             kind: "rto" | "rpo" | "harm";
@@ -5388,20 +5388,20 @@ export interface components {
         };
         ControlView: {
             aim: string;
-            /** @description of one control: all, the oldest first */
+            /** @description for a single control: all evidence, oldest first */
             evidence?: components["schemas"]["LinkedView"][];
             /** Format: date-time */
             lastHeld?: string;
             level: string;
             /**
-             * @description the worst of its proofs
+             * @description the worst of its results
              * @enum {string}
              */
             light: "none" | "green" | "amber" | "red";
             owner: string;
             proofs: components["schemas"]["Proof"][];
             record: components["schemas"]["LinkedView"];
-            /** @description of one control: in words */
+            /** @description for a single control: the requirements that it covers */
             serves?: string[];
         };
         ConversationEntry: {
@@ -5416,28 +5416,28 @@ export interface components {
             item: string;
             /** @enum {string} */
             kind: "reply" | "note" | "event";
-            /** @description the ticket that it was said on, where that was merged into this one */
+            /** @description the merged ticket on which it was written */
             on?: components["schemas"]["Ref"];
             pending: boolean;
-            /** @description the signature and the history below a mail */
+            /** @description the signature and quoted history below an email */
             quoted?: string;
             /** @description the same, rendered and sanitised */
             quotedHtml?: string;
-            /** @description its author took it back; somebody may have read it */
+            /** @description retracted by its author; somebody may have read it */
             takenBack?: boolean;
             text: string;
         };
         CountedAsset: {
             /** @description who saw it */
             by: string[];
-            /** @description of an asset: the name of its class's picture, such as laptop */
+            /** @description for an asset: the icon of its class, such as laptop */
             icon?: string;
             id: string;
             kind: string;
             /** @description where it should be */
             location: string;
             number?: string;
-            /** @description something of it waits to be shared */
+            /** @description it has edits that are not synced yet */
             pending: boolean;
             provisional?: string;
             status?: string;
@@ -5453,47 +5453,47 @@ export interface components {
             total: number;
         };
         CourseStep: {
-            /** @description numbers of steps */
+            /** @description the numbers of the steps on which it depends */
             after: number[];
-            /** @description of a decision */
+            /** @description the options of a decision */
             answers: string[];
             /** Format: int64 */
             begin: number;
             contacts: components["schemas"]["RoleContact"][];
-            /** @description two people changed its record without seeing each other */
+            /** @description its record has a sync conflict */
             contested: boolean;
             /** Format: int64 */
             end: number;
             /** @description the included plan that it comes from */
             from: string;
-            /** @description several where people decided apart */
+            /** @description the chosen options; several if people decided separately */
             given: string[];
-            /** @description how it is done, sanitised */
+            /** @description the instructions, sanitised */
             html: string;
             key: string;
             /**
              * Format: int64
-             * @description its own delay: waiting for others does not count
+             * @description its own delay, not counting time spent waiting for other steps
              */
             late: number;
             mine: boolean;
             /**
              * Format: int64
-             * @description as planned
+             * @description the planned duration
              */
             minutes: number;
             /** Format: int64 */
             number: number;
-            /** @description the answers with which it is needed */
+            /** @description the decision answers for which the step applies */
             onlyIf: string[];
-            /** @description the plan's own step that it is, or that includes it */
+            /** @description the plan's direct step that is or includes this step */
             own: string;
-            /** @description all who began or did it, or else whose it is */
+            /** @description everybody who started or finished it, or else its assignee */
             people: components["schemas"]["Ref"][];
             /** Format: int64 */
             ready: number;
             role?: components["schemas"]["RoleContact"];
-            /** @description its path */
+            /** @description the path of its runbook */
             runbook: string;
             /**
              * Format: int64
@@ -5503,7 +5503,7 @@ export interface components {
             /** @enum {string} */
             standing: "waiting" | "ready" | "begun" | "done" | "left_out";
             title: string;
-            /** @description it was not taken up in time */
+            /** @description it passed to the deputy because it was not started in time */
             toDeputy: boolean;
         };
         CoveredEntry: {
@@ -5527,10 +5527,10 @@ export interface components {
             fields: {
                 [key: string]: unknown;
             };
-            /** @description made by the caller, so that a retry makes no second record */
+            /** @description generated by the client, so that a retry does not create a duplicate */
             id?: string;
             site?: string;
-            /** @description the template that its fields came from; its tasks come with the record */
+            /** @description the template from which the fields came; its tasks are created with the record */
             template?: string;
         };
         Dashboard: {
@@ -5545,7 +5545,7 @@ export interface components {
             dashboards: components["schemas"]["Dashboard"][];
         };
         DashboardSaved: {
-            /** @description false: it is in this device's draft, because that has other changes or this person may not publish */
+            /** @description false if it stays in this device's draft, because the draft has other edits or the user may not publish */
             published: boolean;
         };
         DayOfJobs: {
@@ -5557,45 +5557,45 @@ export interface components {
         Device: {
             /**
              * Format: int64
-             * @description by how many seconds its clock is ahead of the sync nodes; below zero: behind
+             * @description seconds by which its clock is ahead of the sync nodes; negative if it is behind
              */
             clockOff?: number;
-            /** @description two copies of it wrote under one name, and nobody has said since that this is settled */
+            /** @description two copies of the device wrote under the same identity, and this is not resolved yet */
             copied?: boolean;
             /** Format: date-time */
             enrolled: string;
             id: string;
             /** Format: date-time */
             lastSeen: string | null;
-            /** @description the generation in which the cluster was begun anew without this node; it decides nothing any more */
+            /** @description the generation in which the cluster was recovered without this node; it no longer votes */
             leftBehind?: string;
             name: string;
             person?: components["schemas"]["Ref"];
-            /** @description why it is shut out */
+            /** @description the reason why it was revoked */
             revoked?: string;
             role: string;
-            /** @description left or compromised */
+            /** @description how it was revoked: left or compromised */
             shutOut?: string;
             site?: string;
             /** @description further sites whose data it receives */
             sites: string[];
-            /** @description of its program, as a node last met it; 0.1 tells none */
+            /** @description the program version that a node last saw; version 0.1 reports none */
             version?: string;
-            /** @description its data is removed at the next contact */
+            /** @description its data is erased at the next contact */
             wipe?: boolean;
         };
         DeviceAtJob: {
             /**
              * Format: date-time
-             * @description when that was written down
+             * @description when that ticket was created
              */
             at: string | null;
             device: components["schemas"]["LinkedView"];
             /** @description the newest other ticket about it */
             last: components["schemas"]["LinkedView"] | null;
-            /** @description the job names no device; its caller has this one in use */
+            /** @description the job names no asset, but its requester uses this one */
             presumed?: boolean;
-            /** @description how that ended */
+            /** @description that ticket's resolution */
             resolution: string;
         };
         DeviceSelf: {
@@ -5617,7 +5617,7 @@ export interface components {
             field: string;
             label: string;
             now: string;
-            /** @description what the decision was made on; empty for an entry that came later */
+            /** @description the value at the time of the decision; empty for an entry added later */
             then: string;
         };
         DirectoryRun: {
@@ -5633,36 +5633,36 @@ export interface components {
         Draft: {
             /**
              * Format: date-time
-             * @description when it was changed last
+             * @description when it was last changed
              */
             at: string;
-            /** @description what it is for: a record and its field, or a form */
+            /** @description identifies a record's field or a form */
             key: string;
-            /** @description as the interface wrote it; null, when it is handed in, forgets the draft */
+            /** @description any JSON value; sending null deletes the draft */
             value: unknown;
         };
         DraftInputBody: {
             /**
              * Format: date-time
-             * @description when it was changed last
+             * @description when it was last changed
              */
             at: string;
-            /** @description what it is for: a record and its field, or a form */
+            /** @description identifies a record's field or a form */
             key: string;
-            /** @description the page that it is typed in, by any name of its own */
+            /** @description an identifier of the browser page, chosen by the client */
             page: string;
             /**
              * Format: int64
-             * @description counts the changes made on that page: a request that arrives after a later one counts for nothing
+             * @description a sequence number per page; a request that arrives after a later one is ignored
              */
             turn: number;
-            /** @description as the interface wrote it; null, when it is handed in, forgets the draft */
+            /** @description any JSON value; sending null deletes the draft */
             value: unknown;
         };
         DraftStatus: {
             /** Format: int64 */
             changed: number;
-            /** @description a publication is on its way to be agreed */
+            /** @description a publication is not committed yet */
             waiting: boolean;
         };
         Drafts: {
@@ -5671,15 +5671,15 @@ export interface components {
         DryRun: {
             /**
              * Format: date-time
-             * @description records that were closed or, of people, made inactive before this
+             * @description the cut-off: records closed, or people made inactive, before this time
              */
             before: string;
             mayRemove: boolean;
-            /** @description the oldest 100, which one run takes */
+            /** @description the oldest 100, which one run processes */
             records: components["schemas"]["LinkedView"][];
             /**
              * Format: int64
-             * @description with files, in those
+             * @description the number of texts and files in those records
              */
             texts: number;
             /** Format: int64 */
@@ -5698,7 +5698,7 @@ export interface components {
             /** Format: date-time */
             on?: string;
             record: components["schemas"]["LinkedView"];
-            /** @description is to be done, in words */
+            /** @description the required action, as text */
             what: string;
         };
         DueReview: {
@@ -5707,44 +5707,44 @@ export interface components {
             change: components["schemas"]["LinkedView"];
         };
         DueReviews: {
-            /** @description the first that is due first */
+            /** @description earliest deadline first */
             reviews: components["schemas"]["DueReview"][];
         };
         EditConfigInputBody: {
-            /** @description the commit that the author saw; empty where they saw no such file */
+            /** @description the commit that the author saw; empty for a new file */
             base: string;
             text: string;
         };
         EditMark: {
-            /** @description hand it to settle, which then reports the later edits that were refused */
+            /** @description pass it to settle, which then reports the later edits that were refused */
             after: string[] | null;
         };
         Emergencies: {
             /** @description you hold a role, and have to confirm your number */
             confirm?: components["schemas"]["Reach"];
             events: components["schemas"]["RunningEvent"][];
-            /** @description of your plans, within 30 days */
+            /** @description exercises of your plans that are due within 30 days */
             exercises: components["schemas"]["DueExercise"][];
             majors: components["schemas"]["OpenMajor"][];
             /** @description why the emergency pack of this device is not current */
             pack?: string;
         };
         Ending: {
-            /** @description of an asset: what people call such */
+            /** @description for an asset: the label of its class */
             class?: string;
             /**
              * Format: int64
-             * @description of a contract in a year; otherwise the price. In the smallest unit of the currency
+             * @description the annual cost of a contract, otherwise the price, in minor currency units
              */
             cost: number;
             /**
              * Format: int64
-             * @description until something has to be decided; below zero: it is over
+             * @description days until a decision is due; negative if that has passed
              */
             daysLeft: number;
-            /** @description of a contract: without notice it goes on */
+            /** @description for a contract: it renews automatically without notice */
             goesOn?: boolean;
-            /** @description of a contract */
+            /** @description for a contract: the notice deadline */
             noticeUntil?: string;
             /** @description its last day */
             on: string;
@@ -5781,20 +5781,20 @@ export interface components {
             dataLost?: number;
             /** Format: date-time */
             ended?: string;
-            /** @description who holds one of its roles and has nothing in hand */
+            /** @description role holders who have no step to work on */
             free: components["schemas"]["Ref"][];
             /**
              * Format: int64
              * @description how many steps are neither done nor left out
              */
             open: number;
-            /** @description it is no exercise */
+            /** @description it is not an exercise */
             real: boolean;
-            /** @description several where people started it while they were cut off from each other */
+            /** @description several if people started the event separately while offline */
             records: components["schemas"]["LinkedView"][];
             /**
              * Format: int64
-             * @description when the last service is back
+             * @description when the last service is restored
              */
             recovery: number;
             /**
@@ -5805,10 +5805,10 @@ export interface components {
             services: components["schemas"]["ServiceBack"][];
             /**
              * Format: date-time
-             * @description of the outage
+             * @description the start of the outage
              */
             start: string;
-            /** @description each behind those that it waits for */
+            /** @description in dependency order */
             steps: components["schemas"]["CourseStep"][];
             /** @description oldest first */
             timeline: components["schemas"]["TimelineLine"][] | null;
@@ -5872,20 +5872,20 @@ export interface components {
             type: string;
         };
         FieldMeta: {
-            /** @description lists can be filtered by it, but it is not among what a record is known by first */
+            /** @description a secondary field, which is not among the kind's main filters */
             aside?: boolean;
             choices?: components["schemas"]["Choice"][];
-            /** @description of an instant: it is a date without a time, the same in every zone */
+            /** @description for an instant: it is a date without a time, the same in every zone */
             day?: boolean;
             label: string;
             name: string;
-            /** @description the organisation added it, in fields/*.yaml */
+            /** @description a custom field, defined in fields/*.yaml */
             own?: boolean;
             readOnly: boolean;
             required: boolean;
             /** @enum {string} */
             rule: "register" | "text" | "set" | "list" | "counter" | "state" | "number" | "unique";
-            /** @description it is asked for only when one of these holds */
+            /** @description the field is shown only if one of these conditions is true */
             shownWhen?: components["schemas"]["ShownWhen"][];
             target?: string;
             /** @enum {string} */
@@ -5902,18 +5902,18 @@ export interface components {
             at?: string;
             by?: components["schemas"]["Ref"];
             conflicts: components["schemas"]["Held"][];
-            /** @description of an instant: it is a date without a time, the same in every zone */
+            /** @description for an instant: it is a date without a time, the same in every zone */
             day?: boolean;
             display?: string;
             label: string;
             name: string;
-            /** @description of a text: the one record that is called so */
+            /** @description for a text: the only record with this title */
             names?: components["schemas"]["Ref"];
             pending: boolean;
             readOnly?: boolean;
             /** @enum {string} */
             rule: "register" | "text" | "set" | "list" | "counter" | "state" | "number" | "unique";
-            /** @description hand it back with a change: it says what its author saw */
+            /** @description send it back with an edit to say which values its author saw */
             seen: string[];
             /** @enum {string} */
             type: "text" | "markdown" | "choice" | "ref" | "instant" | "integer" | "flag" | "money" | "entry" | "link";
@@ -5925,47 +5925,47 @@ export interface components {
         };
         FigureView: {
             definition: string;
-            /** @description to group and filter by */
+            /** @description the fields available for grouping and filtering */
             fields: components["schemas"]["Choice"][];
             label: string;
             name: string;
-            /** @description it takes a period */
+            /** @description the metric accepts a period */
             periodic: boolean;
-            /** @description it takes a statistic */
+            /** @description the metric accepts a statistic */
             timed: boolean;
             unit: string;
         };
         FileFigures: {
             /**
              * Format: int64
-             * @description that those take
+             * @description the size of those stored on this device
              */
             bytes: number;
             /**
              * Format: int64
-             * @description attached to any record
+             * @description the number of attachments on all records
              */
             files: number;
             /**
              * Format: int64
-             * @description of them on this device
+             * @description how many of them are stored on this device
              */
             here: number;
         };
         FilePolicy: {
             /**
              * Format: int64
-             * @description recent: how far back
+             * @description for recent: the maximum age in days
              */
             days: number;
             figures: components["schemas"]["FileFigures"];
-            /** @description others rely on this device to keep all files */
+            /** @description the policy cannot be changed, because other devices rely on this one to store all files */
             fixed: boolean;
             /** @enum {string} */
             keep: "all" | "recent" | "demand";
             /**
              * Format: int64
-             * @description recent: how large a file may be
+             * @description for recent: the maximum file size
              */
             megabytes: number;
         };
@@ -5978,7 +5978,7 @@ export interface components {
             megabytes: number;
         };
         FileWish: {
-            /** @description type and subtype; application/octet-stream when left out */
+            /** @description type and subtype; defaults to application/octet-stream */
             media?: string;
             name: string;
             /** Format: int64 */
@@ -5987,14 +5987,14 @@ export interface components {
         FirstSiteInputBody: {
             /** @description begin with Berlin office hours and German holidays */
             berlinCalendar?: boolean;
-            /** @description two to six capital letters or digits, a letter first; stands in ticket numbers */
+            /** @description two to six capital letters or digits, starting with a letter; used in ticket numbers */
             code: string;
-            /** @description what this device is called; the computer's name when left out */
+            /** @description what this device is called; defaults to the computer's name */
             device?: string;
             /** @description encrypt the data folder with passphrase, the keyring or HOLDFAST_PASSPHRASE */
             encrypt?: boolean;
             /**
-             * @description in which the configuration, the starter pack and the sample organisation are written; English when left out
+             * @description the language of the configuration, the starter pack and the sample organisation; defaults to English
              * @enum {string}
              */
             language?: "en" | "de";
@@ -6005,26 +6005,26 @@ export interface components {
             sample?: boolean;
             /**
              * Format: int32
-             * @description the same one makes the same tickets
+             * @description the random seed; the same seed generates the same tickets
              */
             seed?: number;
             starter?: boolean;
             /**
              * Format: int64
-             * @description the sample organisation with three sites, and so many tickets in three years
+             * @description generate the sample organisation with three sites and this many tickets over three years
              */
             tickets?: number;
-            /** @description the site's IANA time zone, such as Pacific/Auckland; this computer's when left out */
+            /** @description the site's IANA time zone, such as Pacific/Auckland; defaults to this computer's */
             zone?: string;
         };
         FittingArticle: {
             article: components["schemas"]["LinkedView"];
             /**
              * Format: int64
-             * @description tickets that were done with it
+             * @description the number of tickets resolved with it
              */
             helped: number;
-            /** @description Markdown */
+            /** @description in Markdown */
             text: string;
         };
         FittingArticles: {
@@ -6041,7 +6041,7 @@ export interface components {
             label: string;
             name: string;
             required: boolean;
-            /** @description it is asked for only when one of these holds */
+            /** @description the field is shown only if one of these conditions is true */
             shownWhen?: components["schemas"]["ShownWhen"][];
             /** @enum {string} */
             type: "text" | "markdown" | "choice" | "ref" | "instant" | "integer" | "flag" | "money" | "entry" | "link";
@@ -6053,12 +6053,12 @@ export interface components {
             label: string;
             /**
              * Format: int64
-             * @description of a number; left out where there is no limit
+             * @description for a number: the maximum; absent if there is none
              */
             max?: number;
             /**
              * Format: int64
-             * @description of a number
+             * @description for a number: the minimum
              */
             min?: number;
             price?: string;
@@ -6067,11 +6067,11 @@ export interface components {
             type: "text" | "long" | "choice" | "number" | "date" | "flag";
         };
         FormState: {
-            /** @description who has to agree with these answers, as the form names them */
+            /** @description the approver groups for these answers */
             approvers: string[];
-            /** @description the questions that are asked with these answers */
+            /** @description the questions that are shown for these answers */
             asked: string[];
-            /** @description what it comes to, or nothing */
+            /** @description the total price; empty if there is none */
             price: string;
             /** @description by question: missing, no_choice, no_number, out_of_bounds, no_date or too_long */
             wrong: {
@@ -6084,45 +6084,45 @@ export interface components {
             };
             key: string;
             label: string;
-            /** @description what has to be done for a record that is made by it */
+            /** @description the tasks created with the record */
             tasks?: string[];
         };
         FrameworkCoverage: {
             entries: components["schemas"]["CoveredEntry"][];
-            /** @description all that there are */
+            /** @description all available frameworks */
             frameworks: components["schemas"]["Choice"][];
             label: string;
-            /** @description they add up to the entries */
+            /** @description the number of entries in each tier */
             tiers: components["schemas"]["FacetCount"][];
         };
         Freed: {
-            /** @description being worked on: they stay as they are */
+            /** @description incidents in progress; they stay unchanged */
             open: components["schemas"]["LinkedView"][];
-            /** @description on hold for it: they are resolved, and their callers read the resolution */
+            /** @description incidents on hold for the problem; they are resolved, and their requesters see the resolution */
             solved: components["schemas"]["WorkaroundGoes"][];
-            /** @description only when one of these holds for what the step is filled with */
+            /** @description applies only if the transition's values meet one of these conditions */
             when: components["schemas"]["ShownWhen"][];
         };
         FromRunbookInputBody: {
-            /** @description of a runbook, such as runbooks/site-cut-off.md or holdfast/lost-node.md */
+            /** @description a runbook's path, such as runbooks/site-cut-off.md or holdfast/lost-node.md */
             path?: string;
-            /** @description any other one, in Markdown */
+            /** @description a runbook in Markdown, instead of path */
             text?: string;
-            /** @description where the text has none */
+            /** @description used if the text has no title */
             title?: string;
         };
         Gate: {
-            /** @description field and its label */
+            /** @description the missing fields with their labels */
             missing: components["schemas"]["NamedID"][];
             ready: boolean;
         };
         Gauge: {
             by: string;
             figure: string;
-            /** @description in what the record asks */
+            /** @description an error in the record's settings */
             mistake?: string;
             period: string;
-            /** @description left out without a target, or without anything to reckon from */
+            /** @description absent without a target or without data */
             reached?: boolean;
             record: components["schemas"]["LinkedView"];
             report?: components["schemas"]["Report"];
@@ -6141,9 +6141,9 @@ export interface components {
             devices: string[] | null;
             /** @enum {string} */
             direction: "out" | "back";
-            /** @description of the receipt, made by the caller, so that a retry makes no second one */
+            /** @description the receipt's id, generated by the client so that a retry does not create a duplicate */
             id?: string;
-            /** @description where the devices are from now on; as before when it is left out */
+            /** @description the new location of the assets; unchanged if omitted */
             location?: string;
             /**
              * Format: uuid
@@ -6152,13 +6152,13 @@ export interface components {
             person: string;
             /**
              * Format: date-time
-             * @description out: when a loan is over; left out for good
+             * @description for out: the end of a loan; omit it for a permanent assignment
              */
             until?: string;
         };
         HandoverList: {
             notes: components["schemas"]["HandoverView"][];
-            /** @description the teams of whoever works here, for a new note */
+            /** @description the user's teams, for a new note */
             teams: components["schemas"]["Ref"][];
         };
         HandoverView: {
@@ -6179,7 +6179,7 @@ export interface components {
         Held: {
             /** Format: date-time */
             at: string;
-            /** @description of a text: what its author saw before; left out when that is not kept any more */
+            /** @description for a text: the version that its author started from; absent if it is no longer retained */
             base?: string;
             by: components["schemas"]["Ref"] | null;
             device: string;
@@ -6193,7 +6193,7 @@ export interface components {
         Holiday: {
             /** @description the first day, such as 2026-12-24 */
             from: string;
-            /** @description what the file sorts it under, such as a country */
+            /** @description its category in the file, such as a country */
             group: string;
             name: string;
             /** @description the last day */
@@ -6210,7 +6210,7 @@ export interface components {
             lastYear?: number;
             /**
              * Format: int64
-             * @description events with a time of day, which are no holidays
+             * @description the number of events skipped because they have a time of day
              */
             left: number;
         };
@@ -6218,9 +6218,9 @@ export interface components {
             text: string;
         };
         ImpactEdge: {
-            /** @description what the first is to the second: the key of a meaning */
+            /** @description the link type, from the first record's point of view */
             as: string;
-            /** @description it leads back to a record on the way to it */
+            /** @description the edge closes a cycle */
             circle: boolean;
             from: string;
             /** @description completes “the first …” */
@@ -6229,14 +6229,14 @@ export interface components {
             to: string;
         };
         ImpactNode: {
-            /** @description of an asset: the key of its class */
+            /** @description for an asset: the key of its class */
             class?: string;
-            /** @description it goes on working, and loses a backup or a connection only */
+            /** @description it keeps working, and only loses a backup or a connection */
             loose: boolean;
             record: components["schemas"]["LinkedView"];
             /**
              * Format: int64
-             * @description how far from where it begins
+             * @description the distance from the roots
              */
             steps: number;
             /** @description open tickets, problems, changes and the like about it, at most five: incidents, problems, then the newest */
@@ -6245,29 +6245,29 @@ export interface components {
             workCount: number;
         };
         ImpactView: {
-            /** @description there is more than one walk takes in */
+            /** @description the graph was truncated at its size limit */
             cut: boolean;
             /** Format: int64 */
             depth: number;
             /** @enum {string} */
             direction: "breaks" | "needs";
-            /** @description between the nodes that are given */
+            /** @description the edges between the returned nodes */
             edges: components["schemas"]["ImpactEdge"][];
-            /** @description there is more beyond the depth */
+            /** @description there are more records beyond the depth */
             further: boolean;
-            /** @description the same by their kind */
+            /** @description the same count by kind */
             kinds: components["schemas"]["FacetCount"][];
-            /** @description where it begins, then what was reached: what breaks or is needed before what only loses something, the nearest first */
+            /** @description the roots, then the records reached: hard dependencies before loose ones, nearest first */
             nodes: components["schemas"]["ImpactNode"][];
-            /** @description who uses what breaks, or called about it: the first ones */
+            /** @description the first affected users and requesters */
             people: components["schemas"]["Ref"][];
             /** Format: int64 */
             peopleCount: number;
-            /** @description the one that was asked about */
+            /** @description the requested record */
             record: components["schemas"]["LinkedView"];
             /**
              * Format: int64
-             * @description how many records were reached, beside those where it begins
+             * @description the number of records reached, without the roots
              */
             total: number;
         };
@@ -6290,7 +6290,7 @@ export interface components {
             result?: components["schemas"]["ImportPlan"];
             /** @enum {string} */
             state: "receiving" | "planning" | "planned" | "running" | "done" | "cancelled" | "failed";
-            /** @description csv: what was found out about the table */
+            /** @description for csv: the detected structure and mapping */
             table?: components["schemas"]["ImportTable"];
             /** Format: int64 */
             total: number;
@@ -6300,9 +6300,9 @@ export interface components {
             sample: string;
         };
         ImportColumn: {
-            /** @description it says when tickets are due, and is left out: Holdfast reckons that from priority and service */
+            /** @description the column holds due dates and is skipped, because Holdfast computes them from priority and service */
             due?: boolean;
-            /** @description what it goes into; nothing when left out */
+            /** @description the target field; absent if the column is not imported */
             field?: string;
             name: string;
             samples: string[];
@@ -6311,15 +6311,15 @@ export interface components {
             /** @description the field holds a date: both instants are midnight at the site and begin with that date */
             day?: boolean;
             field: string;
-            /** @description in words; an instant as in RFC 3339 */
+            /** @description the current value as text; an instant is in RFC 3339 format */
             here: string;
-            /** @description somebody changed it here, so it stays */
+            /** @description the value was edited locally, so it is kept */
             kept: boolean;
             label: string;
             record: components["schemas"]["Ref"];
-            /** @description the same of the file */
+            /** @description the value in the file, in the same format */
             there: string;
-            /** @description of the field */
+            /** @description the field's type */
             type: string;
         };
         ImportError: {
@@ -6344,30 +6344,30 @@ export interface components {
             };
             /** Format: int64 */
             differenceCount?: number;
-            /** @description what the file says otherwise of records that are here, the first ones */
+            /** @description the first differences between the file and existing records */
             differences?: components["schemas"]["ImportDifference"][];
-            /** @description the first ones */
+            /** @description the first errors */
             errors: components["schemas"]["ImportError"][];
             /**
              * Format: int64
              * @description how many lines could not be read
              */
             failed: number;
-            /** @description records in which the source says otherwise than people here, by field: what people changed stays */
+            /** @description the number of records whose local edits are kept although the file differs, by field */
             kept: {
                 [key: string]: number;
             };
-            /** @description new records that lack what a person would be asked for, by field */
+            /** @description the number of new records with a missing required value, by field */
             lacking: {
                 [key: string]: number;
             };
-            /** @description new records of which the file says more than their kind has a place for, by kind and what that is */
+            /** @description the number of new records with data that their kind has no field for, by kind and field */
             leftOut: {
                 [key: string]: {
                     [key: string]: number;
                 };
             };
-            /** @description names that stand for records that are here already, the first ones */
+            /** @description the first names that refer to existing records */
             matches?: components["schemas"]["ImportMatch"][];
             /** @description why records are skipped */
             reasons: {
@@ -6379,7 +6379,7 @@ export interface components {
             skip: number;
             /**
              * Format: int64
-             * @description rows that become steps of a record's history
+             * @description rows that become entries in a record's history
              */
             steps: number;
             /** @description cells that are not imported although their rows are, by cause and column */
@@ -6388,22 +6388,22 @@ export interface components {
         ImportQuestion: {
             /** @enum {string} */
             about: "encoding" | "separator" | "sheet" | "dates" | "zone" | "commas" | "inactive" | "kind" | "edited";
-            /** @description what is assumed; left out: nothing can be imported before it is answered */
+            /** @description the assumed answer; if absent, the question must be answered before the import */
             answer?: string;
             choices: components["schemas"]["ImportAnswer"][];
         };
         ImportTable: {
             columns: components["schemas"]["ImportColumn"][];
-            /** @description what a column can go into */
+            /** @description the fields to which a column can be mapped */
             fields: components["schemas"]["Choice"][];
-            /** @description the column that names a row */
+            /** @description the column that identifies a row */
             key?: string;
             kind: string;
-            /** @description what the file leaves open */
+            /** @description ambiguities in the file */
             questions: components["schemas"]["ImportQuestion"][];
-            /** @description that wrote the table, where its headings say so */
+            /** @description the tool that exported the table, if its headings identify it */
             tool?: string;
-            /** @description words in fields that take one of several */
+            /** @description the values found for choice fields */
             words: components["schemas"]["ImportWord"][];
         };
         ImportWarning: {
@@ -6425,11 +6425,11 @@ export interface components {
         };
         ImportWish: {
             /**
-             * @description auto: what the file shows; csv: a table, a workbook too
+             * @description auto: detect the format; csv: a table, including workbooks
              * @enum {string}
              */
             as: "auto" | "servicenow-log" | "csv" | "jsonl";
-            /** @description csv: the kind of the records; what the headings speak of when left out */
+            /** @description for csv: the kind of the records; detected from the headings by default */
             kind?: string;
             name: string;
             /** Format: int64 */
@@ -6439,16 +6439,16 @@ export interface components {
             /** Format: int64 */
             count: number;
             field: string;
-            /** @description it stays as it is written: a site has categories of its own beside those of the configuration */
+            /** @description the value is imported unchanged, because a site can have categories beyond the configured ones */
             kept?: boolean;
-            /** @description the choice that it becomes */
+            /** @description the choice to which it is mapped */
             key?: string;
-            /** @description false: it has no counterpart; another word than a kept one is left out, and a line with an unknown state refused */
+            /** @description false if no choice matches; the value is then skipped unless it is kept, and a row with an unknown state is rejected */
             known: boolean;
             word: string;
         };
         IncidentAlerts: {
-            /** @description at most 20: firing ones first, then the gravest */
+            /** @description at most 20: firing ones first, then by severity */
             alerts: components["schemas"]["AlertView"][];
             /** Format: int64 */
             cleared: number;
@@ -6464,9 +6464,9 @@ export interface components {
             addresses: string[] | null;
             /** Format: date-time */
             expires: string;
-            /** @description to take it back */
+            /** @description used to withdraw the invite */
             id: string;
-            /** @description for whom it is */
+            /** @description the invited person */
             person?: components["schemas"]["Ref"];
             /** @description the same as a PNG picture, base64 */
             qrPng?: string;
@@ -6479,7 +6479,7 @@ export interface components {
         InviteWish: {
             /**
              * Format: int64
-             * @description how long it can be used; 24 when left out
+             * @description how long it can be used; defaults to 24
              */
             hours?: number;
             /** @description the id of the person who will work on the device */
@@ -6494,40 +6494,40 @@ export interface components {
         JobView: {
             /** @description the record that a task belongs to */
             about?: components["schemas"]["LinkedView"];
-            /** @description of the site */
+            /** @description the site's address */
             address: string;
             contact: components["schemas"]["Contact"] | null;
             /** Format: date-time */
             due: string | null;
-            /** @description of an asset: the name of its class's picture, such as laptop */
+            /** @description for an asset: the icon of its class, such as laptop */
             icon?: string;
             id: string;
             kind: string;
             number?: string;
-            /** @description something of it waits to be shared */
+            /** @description it has edits that are not synced yet */
             pending: boolean;
-            /** @description as the ticket says: a building, a room */
+            /** @description the ticket's location, such as a building or a room */
             place: string;
             provisional?: string;
             /**
              * Format: date-time
-             * @description when somebody is expected there
+             * @description the planned arrival
              */
             start: string | null;
             status?: string;
             statusLabel?: string;
             statusPhase?: string;
             title: string;
-            /** @description the newest visit of whoever works here */
+            /** @description the user's newest visit */
             visit: components["schemas"]["VisitView"] | null;
         };
         JobVisits: {
             devices: components["schemas"]["DeviceAtJob"][];
             job: components["schemas"]["JobView"];
-            /** @description of all visits, added up */
+            /** @description the parts of all visits, added up */
             parts: string[];
             signatures: components["schemas"]["Signature"][];
-            /** @description what somebody signs who signs now: hand it back with the signature */
+            /** @description the statement to sign; send it back with the signature */
             statement: string;
             /**
              * Format: int64
@@ -6547,7 +6547,7 @@ export interface components {
             /** @description encrypt the data folder with passphrase, the keyring or HOLDFAST_PASSPHRASE */
             encrypt?: boolean;
             invite: string;
-            /** @description false: it fails, with the invite unused, where somebody has a name like theirs */
+            /** @description if false, fail without using the invite when a person with a similar name exists */
             new?: boolean;
             /** @description opens the encrypted data folder, in place of keyring and HOLDFAST_PASSPHRASE; 12 characters at least */
             passphrase?: string;
@@ -6558,26 +6558,26 @@ export interface components {
             asked: string[];
             /**
              * Format: int64
-             * @description how many records of it are here
+             * @description the number of records on this device
              */
             count: number;
-            /** @description what its lists can be cut into spans of time by */
+            /** @description the date fields that accept range filters */
             dates: string[] | null;
             fields: components["schemas"]["FieldMeta"][];
-            /** @description numbers and amounts that its lists can be cut into spans by */
+            /** @description the number and money fields that accept range filters */
             figures: string[];
-            /** @description what its lists can be filtered by */
+            /** @description the fields by which lists can be filtered */
             filters: string[];
             label: string;
-            /** @description what people call several */
+            /** @description the plural label */
             many: string;
             may: components["schemas"]["KindRights"];
             name: string;
             prefix?: string;
             shared: boolean;
-            /** @description what its lists can be sorted by */
+            /** @description the fields by which lists can be sorted */
             sorts: string[];
-            /** @description empty for a kind without a life cycle */
+            /** @description empty for a kind without a workflow */
             states: components["schemas"]["StateDetail"][];
             templates: components["schemas"]["FormTemplate"][];
             title: string;
@@ -6590,13 +6590,13 @@ export interface components {
         KindRights: {
             create: boolean;
             edit: boolean;
-            /** @description tables can be brought in as records of it */
+            /** @description tables can be imported as records of this kind */
             import: boolean;
         };
         KindView: {
             fields: components["schemas"]["FieldMeta"][];
             label: string;
-            /** @description what people call several */
+            /** @description the plural label */
             many: string;
             name: string;
             prefix?: string;
@@ -6606,7 +6606,7 @@ export interface components {
         KnownError: {
             /**
              * Format: double
-             * @description 0 to 1: how much its title and symptoms have in common with the text
+             * @description the similarity of its title and symptoms to the text, from 0 to 1
              */
             likeness: number;
             problem: components["schemas"]["LinkedView"];
@@ -6631,35 +6631,35 @@ export interface components {
         LevelEffects: {
             /**
              * Format: int64
-             * @description due earlier, or due where nothing was promised
+             * @description tickets that would be due earlier, or would get a due date
              */
             earlier: number;
-            /** @description the first of them, by when they would be due */
+            /** @description the first affected tickets, by new due date */
             examples: components["schemas"]["LevelEffect"][];
             /**
              * Format: int64
-             * @description due later, or no longer
+             * @description tickets that would be due later, or would lose their due date
              */
             later: number;
             /**
              * Format: int64
-             * @description open tickets that were not looked at; see all
+             * @description the number of open tickets not examined; see the parameter all
              */
             left: number;
             /**
              * Format: int64
-             * @description of the earlier ones, those that would be overdue at once
+             * @description tickets among the earlier ones that would be overdue at once
              */
             overdue: number;
             past: components["schemas"]["PastLevels"];
             /**
              * Format: int64
-             * @description open tickets that were looked at
+             * @description the number of open tickets examined
              */
             tickets: number;
         };
         LicencePart: {
-            /** @description it is valid today */
+            /** @description the licence is valid today */
             counts: boolean;
             licence: components["schemas"]["Ref"];
             /** Format: int64 */
@@ -6684,7 +6684,7 @@ export interface components {
             spare: number;
             /** Format: int64 */
             used: number;
-            /** @description those that lack seats first, at most 500 */
+            /** @description uncovered uses first, at most 500 */
             uses: components["schemas"]["LicenceUse"][];
         };
         LicencePositions: {
@@ -6705,7 +6705,7 @@ export interface components {
             version?: string;
         };
         LinkInputBody: {
-            /** @description the key of a meaning */
+            /** @description the link type */
             as: string;
             /**
              * Format: uuid
@@ -6715,24 +6715,24 @@ export interface components {
         };
         LinkList: {
             links: components["schemas"]["LinkView"][];
-            /** @description what can be chosen for a new one */
+            /** @description the link types available for a new link */
             meanings: components["schemas"]["LinkMeaning"][];
         };
         LinkMeaning: {
             as: string;
             label: string;
-            /** @description kinds whose records are mostly linked with this one so */
+            /** @description the kinds for which this link type is typical */
             usualWith?: string[];
         };
         LinkView: {
-            /** @description the key of a meaning, seen from the record that was asked about */
+            /** @description the link type, from the point of view of the requested record */
             as: string;
             /** @description completes “this record …” */
             label: string;
             record: components["schemas"]["LinkedView"];
         };
         LinkedView: {
-            /** @description of an asset: the name of its class's picture, such as laptop */
+            /** @description for an asset: the icon of its class, such as laptop */
             icon?: string;
             id: string;
             kind: string;
@@ -6746,7 +6746,7 @@ export interface components {
         ListedStocktake: {
             /** Format: date-time */
             begun: string;
-            /** @description of one of its rounds: an open one, if any is */
+            /** @description the id of one of its rounds, preferably an open one */
             id: string;
             open: boolean;
             place: string;
@@ -6754,17 +6754,17 @@ export interface components {
         Macro: {
             /**
              * Format: int64
-             * @description the key that does it once the list is open
+             * @description the shortcut key while the macro list is open
              */
             digit?: number;
             key: string;
             kinds: string[];
             label: string;
-            /** @description what colleagues are told */
+            /** @description the internal note */
             note?: string;
-            /** @description what whoever asked is told; words in braces are filled in for each record */
+            /** @description the reply to the requester; placeholders in braces are filled in for each record */
             reply?: string;
-            /** @description what it changes, in words */
+            /** @description a description of each edit */
             says: string[];
         };
         Macros: {
@@ -6776,7 +6776,7 @@ export interface components {
         };
         MajorCandidate: {
             incident: components["schemas"]["LinkedView"];
-            /** @description where somebody has proposed it, or the incident that it is part of */
+            /** @description the major incident, if this incident or its parent was proposed as one */
             major?: components["schemas"]["LinkedView"];
             /** @description the rules that propose it */
             reasons: ("priority" | "service" | "parts")[];
@@ -6793,35 +6793,35 @@ export interface components {
             text: string;
             /**
              * Format: int64
-             * @description how many got it as a reply
+             * @description the number of tickets that received it as a reply
              */
             tickets: number;
         };
         MajorView: {
             incident: components["schemas"]["LinkedView"];
             major: components["schemas"]["LinkedView"];
-            /** @description proposals for the same incident that were made on devices which were cut off */
+            /** @description proposals for the same incident that were made on offline devices */
             others: components["schemas"]["LinkedView"][];
-            /** @description the status page shows an outage for it that is not over */
+            /** @description the status page shows an ongoing outage for it */
             public: boolean;
-            /** @description the incident and its parts */
+            /** @description the incident and its child tickets */
             reports: components["schemas"]["LinkedView"][];
             /** Format: date-time */
             reviewDue?: string;
             /** Format: date-time */
             updateDue?: string;
-            /** @description oldest first, with those of the others */
+            /** @description oldest first, including those of the other proposals */
             updates: components["schemas"]["MajorUpdate"][];
-            /** @description you lead it, or tell people of it while it is active */
+            /** @description you lead it, or are responsible for communication while it is active */
             yours: boolean;
         };
         Manual: {
             pages: components["schemas"]["ManualPage"][];
         };
         ManualPage: {
-            /** @description not in lists */
+            /** @description omitted in lists */
             html?: string;
-            /** @description in which it is written */
+            /** @description the language of the page */
             language: string;
             name: string;
             /** @enum {string} */
@@ -6831,17 +6831,17 @@ export interface components {
         ManyChanged: {
             /** Format: int64 */
             changed: number;
-            /** @description the edits that were made, for taking them back */
+            /** @description the edits that were made, for undoing them */
             edits: components["schemas"]["MadeOn"][];
             /** @description what happens to each field of the records that change */
             fields: components["schemas"]["FieldEffect"][];
-            /** @description why records were left as they are, the most frequent reason first */
+            /** @description why records were skipped, most frequent first */
             reasons: components["schemas"]["Refusal"][];
             /** Format: int64 */
             refused: number;
             /**
              * Format: int64
-             * @description records that were so already
+             * @description records that already had the values
              */
             same: number;
         };
@@ -6853,7 +6853,7 @@ export interface components {
             zone?: string;
         };
         Me: {
-            /** @description what the person's roles allow */
+            /** @description the actions that the user's roles allow */
             may: {
                 [key: string]: boolean;
             };
@@ -6871,17 +6871,17 @@ export interface components {
             lag: string;
             leader: boolean;
             name: string;
-            /** @description whether it answers this device cannot tell; on a node, the leader knows */
+            /** @description this device cannot tell whether the node is reachable; the leader can */
             unknown?: boolean;
             voter: boolean;
         };
         Members: {
             members: components["schemas"]["Member"][];
-            /** @description why this node takes no part in agreeing, and what to do about it */
+            /** @description why this node is not part of the Raft cluster, and what to do about it */
             outside?: string;
-            /** @description this device takes no part in agreeing: it tells of the nodes what it has seen of them itself */
+            /** @description this device is not in the Raft cluster and reports only what it has observed */
             seen?: boolean;
-            /** @description this node has just been started and does not know yet who leads */
+            /** @description this node has just started and does not know the leader yet */
             starting?: boolean;
             warning?: string;
         };
@@ -6893,19 +6893,19 @@ export interface components {
             at?: string;
             by: components["schemas"]["Ref"] | null;
             record: components["schemas"]["LinkedView"];
-            /** @description what was said, without marks of Markdown; empty where nothing was */
+            /** @description the reply or note as plain text; empty if there is none */
             text: string;
         };
         MergeAssetInputBody: {
             /**
              * Format: uuid
-             * @description the device that stays
+             * @description the asset that is kept
              */
             into: string;
         };
         MergedTicket: {
             caller?: string;
-            /** @description of an asset: the name of its class's picture, such as laptop */
+            /** @description for an asset: the icon of its class, such as laptop */
             icon?: string;
             id: string;
             kind: string;
@@ -6915,7 +6915,7 @@ export interface components {
             statusLabel?: string;
             statusPhase?: string;
             title: string;
-            /** @description by their names */
+            /** @description the watchers' names */
             watchers?: string[];
         };
         Meta: {
@@ -6932,7 +6932,7 @@ export interface components {
             site: string;
         };
         MoveTaskInputBody: {
-            /** @description the task of the same record that it comes before; last when this is left out */
+            /** @description the task of the same record before which it is placed; defaults to the end */
             before?: string;
         };
         NameWish: {
@@ -6948,7 +6948,7 @@ export interface components {
             rpo?: number;
             /**
              * Format: int64
-             * @description 0: nothing
+             * @description 0 if there is none
              */
             rto: number;
         };
@@ -6966,23 +6966,23 @@ export interface components {
             by?: string;
             /**
              * Format: uuid
-             * @description made by the caller, so that a retry says it once
+             * @description generated by the client, so that a retry does not create a duplicate
              */
             id?: string;
-            /** @description its key; a note needs none */
+            /** @description the step's key; optional for a note */
             step?: string;
             text?: string;
             /** @enum {string} */
             what: "begun" | "done" | "skipped" | "reopened" | "noted";
         };
         NewUpdate: {
-            /** @description as a reply on its ticket and on all open parts of that */
+            /** @description send it as a reply on the ticket and all its open child tickets */
             callers?: boolean;
-            /** @description of the outage that the first public update makes; its service when left out */
+            /** @description the title of the outage that the first public update creates; defaults to the service's name */
             heading?: string;
-            /** @description whom you have told yourself, and how */
+            /** @description whom you informed yourself, and how */
             others?: string;
-            /** @description on the status page */
+            /** @description publish it on the status page */
             public?: boolean;
             text: string;
         };
@@ -7019,18 +7019,18 @@ export interface components {
             /** Format: date-time */
             at: string;
             by: string;
-            /** @description stays the same, so that nobody is told twice */
+            /** @description a stable id, so that clients do not notify twice */
             id: string;
             /** @enum {string} */
             occasion: "assigned" | "reply" | "mention" | "approval" | "call_out" | "shifts";
             record: components["schemas"]["Ref"];
         };
         Notifications: {
-            /** @description where their mail goes; empty: nowhere */
+            /** @description the user's email address; empty if there is none */
             email: string;
-            /** @description of the last day, newest first, one for each record; without clocks, which /clock-notices has */
+            /** @description notifications of the last day, newest first, one per record; SLA notices are at /clock-notices */
             news: components["schemas"]["Notification"][];
-            /** @description their quiet hours last */
+            /** @description the user's quiet hours are in effect */
             quiet: boolean;
             wishes: components["schemas"]["Wishes"];
         };
@@ -7040,13 +7040,13 @@ export interface components {
             you: boolean;
         };
         Numbered: {
-            /** @description left out where this device holds none */
+            /** @description absent if this device has no such record */
             record?: components["schemas"]["Ref"];
         };
         OnCall: {
-            /** @description in which no rota has anybody */
+            /** @description periods in which nobody is on call */
             gaps: components["schemas"]["ShiftView"][];
-            /** @description in which several have */
+            /** @description periods in which several rotas have somebody on call */
             overlaps: components["schemas"]["ShiftView"][];
             rotas: components["schemas"]["RotaView"][];
         };
@@ -7056,7 +7056,7 @@ export interface components {
             reviewDue?: string;
             /** Format: date-time */
             updateDue?: string;
-            /** @description you lead it, or tell people of it while it is active */
+            /** @description you lead it, or are responsible for communication while it is active */
             yours: boolean;
         };
         OpenSpan: {
@@ -7085,7 +7085,7 @@ export interface components {
             /** Format: date-time */
             nextUpdate?: string;
             outage: components["schemas"]["Ref"];
-            /** @description with all that need them */
+            /** @description the affected services, including their dependants */
             services: components["schemas"]["Ref"][];
             /** Format: date-time */
             start: string;
@@ -7101,17 +7101,17 @@ export interface components {
             folder?: string;
             /** @enum {string} */
             language?: "en" | "de";
-            /** @description at least 12 characters; left out, it stays as it is. It is not kept */
+            /** @description at least 12 characters; unchanged if omitted. It is not stored */
             passphrase?: string;
             /** @description an emergency role's id: only the plans in which it has a step */
             role?: string;
             /** @description a site's code; all when left out */
             site?: string;
-            /** @description why it is not current */
+            /** @description why the pack is out of date */
             readonly trouble?: string;
             /**
              * Format: date-time
-             * @description into the folder
+             * @description when the pack was last written to the folder
              */
             readonly written?: string;
             zone?: string;
@@ -7124,7 +7124,7 @@ export interface components {
             next: string | null;
             /**
              * Format: int64
-             * @description rows of the list before these
+             * @description the number of rows before this page
              */
             offset: number;
             revision: string;
@@ -7137,11 +7137,11 @@ export interface components {
             /** Format: date-time */
             at: string;
             by: components["schemas"]["Ref"] | null;
-            /** @description what its author had not seen */
+            /** @description the field changes that its author had not seen */
             changed?: components["schemas"]["DifferenceView"][];
             device: string;
             edit: string;
-            /** @description what was typed stands on the record as a note already */
+            /** @description the typed text was already saved as a note on the record */
             kept: boolean;
             mine: boolean;
             /** @description every field that the edit would change */
@@ -7155,12 +7155,12 @@ export interface components {
         };
         PartView: {
             caller?: string;
-            /** @description of an asset: the name of its class's picture, such as laptop */
+            /** @description for an asset: the icon of its class, such as laptop */
             icon?: string;
             id: string;
             kind: string;
             number?: string;
-            /** @description where its caller is: the ticket's location, or else its site */
+            /** @description the ticket's location, or else its site */
             place?: string;
             provisional?: string;
             status?: string;
@@ -7175,7 +7175,7 @@ export interface components {
             left: number;
             /**
              * Format: int64
-             * @description the newest that were looked at
+             * @description the number of recent tickets examined
              */
             tickets: number;
             /** Format: double */
@@ -7200,7 +7200,7 @@ export interface components {
             to: string;
         };
         PeriodTimes: {
-            /** @description a zone of the file that is not known; its times were taken as those of zone */
+            /** @description an unknown time zone in the file; its times were read in zone instead */
             foreign?: string;
             /** @description the first future time that was left out because there are more than 1,000 */
             omitted?: components["schemas"]["PeriodTime"];
@@ -7210,27 +7210,27 @@ export interface components {
         };
         PeriodTimesInputBody: {
             text: string;
-            /** @description left out: that of the calendar office */
+            /** @description defaults to the time zone of the calendar named office */
             zone?: string;
         };
         PersonalData: {
             mayRemove: boolean;
-            /** @description what was looked for */
+            /** @description the names that were searched for */
             names: string[];
-            /** @description at most 2,000, first those that can be removed */
+            /** @description at most 2,000 matches, erasable ones first */
             places: components["schemas"]["PersonalPlace"][];
             /** Format: int64 */
             total: number;
             /**
              * Format: int64
-             * @description files that could not be searched: pictures, scans, large ones, those with a password, and those that are not here
+             * @description the number of files that could not be searched: images, scans, large or password-protected files, and files that are not on this device
              */
             unread: number;
         };
         PersonalPlace: {
             field: string;
             /**
-             * @description filed: on their ticket; former: overwritten; unread: a file not searched
+             * @description filed: attached to their ticket; former: an overwritten value; unread: a file that could not be searched
              * @enum {string}
              */
             how: "own" | "named" | "wrote" | "filed" | "linked" | "former" | "unread";
@@ -7238,7 +7238,7 @@ export interface components {
             label: string;
             record: components["schemas"]["LinkedView"];
             removable: boolean;
-            /** @description a file that records of others have too, and keep */
+            /** @description the file is also attached to other people's records, where it stays */
             shared?: boolean;
             text: string;
         };
@@ -7251,26 +7251,26 @@ export interface components {
         };
         PlanFinding: {
             about?: components["schemas"]["Ref"];
-            /** @description the plan is not put into force with it */
+            /** @description it prevents the plan from being put into force */
             blocks: boolean;
             sentence: string;
         };
         PlanInputBody: {
-            /** @description answers to the table's questions, by what they are about */
+            /** @description answers to the questions, keyed by their about value */
             answers?: {
                 [key: string]: string;
             };
-            /** @description what columns go into, by heading; empty: nothing */
+            /** @description the target field by heading; empty skips the column */
             columns?: {
                 [key: string]: string;
             };
-            /** @description the column that names a row; empty: none does */
+            /** @description the column that identifies a row; empty for none */
             key?: string;
-            /** @description what the rows are; the columns are proposed anew for another one */
+            /** @description the kind of the records; changing it resets the column mapping */
             kind?: string;
-            /** @description YAML or JSON; the one in use, or the shipped one, when left out */
+            /** @description YAML or JSON; defaults to the mapping in use, or the built-in one */
             mapping?: string;
-            /** @description what words become, by field and word; empty: nothing */
+            /** @description the target choice by field and value; empty skips the value */
             words?: {
                 [key: string]: {
                     [key: string]: string;
@@ -7285,7 +7285,7 @@ export interface components {
             due?: string;
             /**
              * Format: date-time
-             * @description when it was last carried out to its end
+             * @description when it was last completed
              */
             exercised?: string;
             /** Format: int64 */
@@ -7303,11 +7303,11 @@ export interface components {
         };
         PlanView: {
             findings: components["schemas"]["PlanFinding"][];
-            /** @description its own steps, as they were written */
+            /** @description the plan's direct steps, as written */
             own: components["schemas"]["OwnStep"][];
             /**
              * Format: int64
-             * @description when the last service is back
+             * @description when the last service is restored
              */
             recovery: number;
             /**
@@ -7316,11 +7316,11 @@ export interface components {
              */
             rto: number;
             services: components["schemas"]["ServiceBack"][];
-            /** @description each behind those that it waits for */
+            /** @description in dependency order */
             steps: components["schemas"]["CourseStep"][];
         };
         PolicyReadInputBody: {
-            /** @description the id of the one that was read */
+            /** @description the id of the version that was read */
             version: string;
         };
         PolicyReader: {
@@ -7339,11 +7339,11 @@ export interface components {
             number: number;
         };
         PolicyView: {
-            /** @description by you */
+            /** @description you have read the version in force */
             read: boolean;
-            /** @description first those who still have to */
+            /** @description those who have not read it yet come first */
             readers: components["schemas"]["PolicyReader"][];
-            /** @description the draft differs from it */
+            /** @description the draft differs from the version in force */
             unpublished: boolean;
             /** @description the newest first */
             versions: components["schemas"]["PolicyVersion"][];
@@ -7353,7 +7353,7 @@ export interface components {
             teams: components["schemas"]["TeamLoad"][];
         };
         PortfolioService: {
-            /** @description of the last 12 months */
+            /** @description the cost of the last 12 months */
             cost: string;
             /**
              * Format: int64
@@ -7371,7 +7371,7 @@ export interface components {
         };
         PresenceInputBody: {
             /**
-             * @description open: again at least once a minute while it is
+             * @description repeat open at least once a minute while the record is open
              * @enum {string}
              */
             says: "open" | "writes" | "left";
@@ -7384,7 +7384,7 @@ export interface components {
             kind: string;
             number?: string;
             title: string;
-            /** @description they are writing right now */
+            /** @description the person is typing */
             writes: boolean;
         };
         PreviewInputBody: {
@@ -7393,7 +7393,7 @@ export interface components {
         PriorityView: {
             key: string;
             label: string;
-            /** @description somebody chose it and said why; otherwise it follows from impact and urgency */
+            /** @description set manually with a reason, instead of derived from impact and urgency */
             overridden: boolean;
             reason: string;
         };
@@ -7401,7 +7401,7 @@ export interface components {
             label: string;
             /** @enum {string} */
             light: "none" | "green" | "amber" | "red";
-            /** @description the first 20 that fail, then those without data, or the evidence that counts */
+            /** @description up to 20 records: failing ones, then those without data; or the evidence of the last test */
             records?: components["schemas"]["LinkedView"][];
             text: string;
             /**
@@ -7422,7 +7422,7 @@ export interface components {
             proposals: components["schemas"]["Proposal"][];
         };
         ProposedValue: {
-            /** @description in words; a set has one for each member */
+            /** @description display values; a set has one per member */
             current: string[];
             /** @description the values are dates without a time */
             day?: boolean;
@@ -7450,11 +7450,11 @@ export interface components {
             message: string;
         };
         RatedRisk: {
-            /** @description of one risk. The first is the risk itself: doing nothing */
+            /** @description for a single risk: its treatment options; the first is to do nothing */
             alternatives?: components["schemas"]["Alternative"][];
             before: components["schemas"]["Exposure"];
             currency?: string;
-            /** @description under those of its controls that hold */
+            /** @description the residual risk, given its effective controls */
             now: components["schemas"]["Exposure"];
             owner: string;
             record: components["schemas"]["LinkedView"];
@@ -7471,7 +7471,7 @@ export interface components {
             confirmed?: string;
             person: components["schemas"]["Ref"];
             phone: string;
-            /** @description they have not confirmed it for half a year */
+            /** @description not confirmed for half a year */
             stale: boolean;
         };
         Readiness: {
@@ -7483,22 +7483,22 @@ export interface components {
              * @description how many people have to confirm their number
              */
             staleContacts: number;
-            /** @description services with an objective that no event ever brought back, the most urgent first */
+            /** @description services with an RTO that no event has restored, most urgent first */
             unproven: components["schemas"]["Unproven"][];
         };
         ReadyReplies: {
             replies: components["schemas"]["ReadyReply"][];
         };
         ReadyReply: {
-            /** @description what is changed along with it; left to whoever sends it */
+            /** @description the accompanying edits, which the client must send */
             changes: components["schemas"]["ChangeWish"][];
             key: string;
             label: string;
-            /** @description for colleagues alone */
+            /** @description it is an internal note */
             note?: boolean;
-            /** @description these changes in words */
+            /** @description a description of each edit */
             says: string[];
-            /** @description with the record's caller, number, title and service filled in */
+            /** @description with the record's requester, number, title and service filled in */
             text: string;
         };
         ReasonView: {
@@ -7515,7 +7515,7 @@ export interface components {
             changes: components["schemas"]["LinkedView"][];
         };
         RecordDetail: {
-            /** @description who has to agree, and how it stands */
+            /** @description the approvers and their votes */
             approval?: components["schemas"]["ApprovalView"];
             archived: boolean;
             /** Format: date-time */
@@ -7533,22 +7533,22 @@ export interface components {
             };
             id: string;
             kind: string;
-            /** @description it holds what only a newer Holdfast shows; that is kept, and shared unchanged */
+            /** @description it has data that only a newer Holdfast can show; that data is kept and synced unchanged */
             newer?: boolean;
-            /** @description empty for a kind without a life cycle */
+            /** @description the available transitions; empty for a kind without a workflow */
             next: components["schemas"]["Step"][];
             number: string | null;
-            /** @description changes to it that could not be applied */
+            /** @description edits to the record that could not be applied */
             parked: components["schemas"]["Parked"][];
             /**
              * Format: int64
-             * @description changes to this record that are not yet agreed
+             * @description the number of tentative edits to this record
              */
             pending: number;
-            /** @description left out for a kind without one */
+            /** @description absent for a kind without priorities */
             priority?: components["schemas"]["PriorityView"];
             provisional: string;
-            /** @description what a decision on this record judges, as it is shown here: hand it back with the step */
+            /** @description a token for the values that a decision on this record depends on; send it back with the transition */
             sight?: string;
             /** @description what changed after the last decision on it */
             sinceDecided?: components["schemas"]["DifferenceView"][];
@@ -7561,15 +7561,15 @@ export interface components {
             counts: {
                 [key: string]: components["schemas"]["FacetCount"][];
             };
-            /** @description of a grouped list: its groups in order, each with how many records it has */
+            /** @description for a grouped list: the groups in order, with their sizes */
             groups?: components["schemas"]["FacetCount"][];
-            /** @description filters that mean nothing any more */
+            /** @description filters that were ignored because they are no longer valid */
             leftOut?: string[];
             /** @description the cursor of the next page, or null */
             next: string | null;
             /**
              * Format: int64
-             * @description records of the list before these
+             * @description the number of records before this page
              */
             offset: number;
             records: components["schemas"]["RecordRow"][];
@@ -7588,12 +7588,12 @@ export interface components {
             conflicts: number;
             /** Format: date-time */
             createdAt: string;
-            /** @description given with any values */
+            /** @description present if any values were requested */
             createdBy?: components["schemas"]["Ref"];
             /** Format: date-time */
             due: string | null;
             id: string;
-            /** @description a person who is not here any more */
+            /** @description the person is inactive */
             inactive?: boolean;
             kind: string;
             number: string | null;
@@ -7604,7 +7604,7 @@ export interface components {
             priority: string | null;
             priorityLabel?: string;
             provisional: string;
-            /** @description a person's roles, as people call them */
+            /** @description the labels of a person's roles */
             roles?: string[];
             service: components["schemas"]["Ref"] | null;
             site: string;
@@ -7614,13 +7614,13 @@ export interface components {
             tags: string[];
             team: components["schemas"]["Ref"] | null;
             title: string;
-            /** @description who has the thing */
+            /** @description the person who uses the asset */
             user?: components["schemas"]["Ref"];
-            /** @description by field, as a change takes them; what is empty is left out */
+            /** @description by field, in the format that edits accept; empty fields are omitted */
             values: {
                 [key: string]: components["schemas"]["FieldValue"];
             };
-            /** @description by field, as people read them */
+            /** @description display values by field */
             words: {
                 [key: string]: string;
             };
@@ -7636,16 +7636,16 @@ export interface components {
             fields: components["schemas"]["FieldView"][];
             id: string;
             kind: string;
-            /** @description it holds what only a newer Holdfast shows; that is kept, and shared unchanged */
+            /** @description it has data that only a newer Holdfast can show; that data is kept and synced unchanged */
             newer?: boolean;
             number: string | null;
             /**
              * Format: int64
-             * @description changes to this record that are not yet agreed
+             * @description the number of tentative edits to this record
              */
             pending: number;
             provisional: string;
-            /** @description what a decision on this record judges, as it is shown here: hand it back with the step */
+            /** @description a token for the values that a decision on this record depends on; send it back with the transition */
             sight?: string;
             site: string;
             space: string;
@@ -7654,7 +7654,7 @@ export interface components {
         Recovery: {
             /** Format: date-time */
             at: string;
-            /** @description the name of the device that it went on from */
+            /** @description the name of the device from which the cluster was recovered */
             device: string;
             generation: string;
         };
@@ -7672,7 +7672,7 @@ export interface components {
             code: string;
             /** Format: int64 */
             count: number;
-            /** @description the first of them */
+            /** @description the first affected records */
             records: components["schemas"]["Ref"][];
             sentence: string;
         };
@@ -7683,38 +7683,38 @@ export interface components {
             records: string[];
         };
         Rehearsal: {
-            /** @description the newest of them */
+            /** @description the newest matching records */
             examples: components["schemas"]["Rehearsed"][];
             /**
              * Format: int64
-             * @description records that were not looked at; see all
+             * @description the number of records not examined; see the parameter all
              */
             left: number;
             /**
              * Format: int64
-             * @description records on which the rule would have had something to do
+             * @description the number of records on which the rule would have fired
              */
             met: number;
             /**
              * Format: int64
-             * @description that were looked at, the newest first
+             * @description the number of records examined, newest first
              */
             records: number;
             /**
              * Format: date-time
-             * @description when the oldest of them was made
+             * @description when the oldest of them was created
              */
             since: string;
             /**
              * Format: int64
-             * @description how often, in all
+             * @description how often it would have fired in total
              */
             times: number;
         };
         Rehearsed: {
             /**
              * Format: date-time
-             * @description the last time
+             * @description when it would last have fired
              */
             at: string;
             id: string;
@@ -7725,7 +7725,7 @@ export interface components {
             title: string;
         };
         RemarkView: {
-            /** @description what was said to it */
+            /** @description the reply to the feedback */
             answer?: string;
             answered: boolean;
             answerer?: components["schemas"]["Ref"];
@@ -7740,42 +7740,42 @@ export interface components {
             reminders: components["schemas"]["ReminderView"][];
         };
         ReminderView: {
-            /** @description the contracts that renewed each other, the first one first, this one among them */
+            /** @description the chain of renewals, oldest first, including this contract */
             chain: components["schemas"]["LinkedView"][];
             contract: components["schemas"]["Ref"];
             currency: string;
             /**
              * Format: int64
-             * @description until the last day for notice; below zero: it is too late
+             * @description days until the notice deadline; negative if it has passed
              */
             daysLeft: number;
-            /** @description the last day of the term; empty where none is agreed */
+            /** @description the last day of the term; empty if it is open-ended */
             end: string;
-            /** @description until when it goes on if nobody gives notice; left out where it ends */
+            /** @description the end of the next term if no notice is given; absent if it does not renew automatically */
             goesOnUntil?: string;
             /** @description no other contract renews it yet */
             mayRenew: boolean;
             noticeGiven?: string;
             /** @description the last day on which notice can be given */
             noticeUntil: string;
-            /** @description the last working day before it */
+            /** @description the last working day before the notice deadline */
             sendBy: string;
             /**
              * Format: int64
-             * @description how many days before the last day for notice it reminds: 90, 30 or 7
+             * @description the number of days before the notice deadline: 90, 30 or 7
              */
             step: number;
             /**
              * Format: int64
-             * @description what it costs in a year, in the smallest unit of the currency
+             * @description the annual cost in minor currency units
              */
             yearly: number;
         };
         RemovalWish: {
             field: string;
-            /** @description of a list: this entry; left out: all that the field ever held */
+            /** @description for a list: the entry to erase; if omitted, every value that the field ever had */
             item?: string;
-            /** @description stays in the history, so it must not repeat what is removed */
+            /** @description the reason; it stays in the history, so it must not repeat the erased content */
             why: string;
         };
         Removals: {
@@ -7784,12 +7784,12 @@ export interface components {
         };
         RemovalsInputBody: {
             places: components["schemas"]["RemovedPlace"][] | null;
-            /** @description stays in the history */
+            /** @description the reason, which stays in the history */
             why: string;
         };
         RemovedPlace: {
             field: string;
-            /** @description only what the field held before goes; what it holds now stays */
+            /** @description erase only the field's former values, and keep the current one */
             former?: boolean;
             item?: string;
             record: string;
@@ -7802,60 +7802,60 @@ export interface components {
             records: components["schemas"]["Renumbering"][];
         };
         Renumbering: {
-            /** @description the numbers that it had; it is still found by them */
+            /** @description its former numbers, which searches still find */
             former: string[];
             record: components["schemas"]["Ref"];
         };
         Report: {
-            /** @description the total of the period before */
+            /** @description the total of the previous period */
             before?: components["schemas"]["ReportRow"];
             /**
              * Format: int64
              * @description 1: more is better, -1: less is, 0: neither
              */
             better: number;
-            /** @description in words */
+            /** @description as display text */
             by: string;
             /**
              * Format: int64
-             * @description of what is behind it
+             * @description the number of data points
              */
             count: number;
             definition?: string;
-            /** @description count, statistics and spread in words */
+            /** @description count, statistics and distribution as text */
             detail: string;
             /** Format: date-time */
             from?: string;
             label: string;
             name: string;
-            /** @description what is left out */
+            /** @description data that is not included, and why */
             notes?: string[];
-            /** @description the rows are steps of time or marks */
+            /** @description the rows are time intervals or ratings */
             ordered: boolean;
-            /** @description in words */
+            /** @description as display text */
             period: string;
             records?: components["schemas"]["ReportRecord"][];
-            /** @description by mark, rows count the answers */
+            /** @description the unit of the rows; rows by rating count the answers */
             rowUnit: string;
             rows: components["schemas"]["ReportRow"][];
-            /** @description of a survey: how often each mark was given, the lowest first */
+            /** @description for a survey: how often each rating was given, lowest first */
             spread?: number[];
             /** @description median, mean, p90 */
             statistics?: {
                 [key: string]: number;
             };
-            /** @description the total as people read it */
+            /** @description the formatted total */
             text: string;
             /** Format: date-time */
             to: string;
             /**
              * Format: double
-             * @description null: there is nothing to reckon it from
+             * @description null if there is no data
              */
             total: number | null;
             /** @enum {string} */
             unit: "count" | "minutes" | "milliseconds" | "percent" | "score" | "money";
-            /** @description in words */
+            /** @description as display text */
             where: string[];
             /** @description the time zone in which the days of the period begin and end */
             zone: string;
@@ -7864,7 +7864,7 @@ export interface components {
             /** Format: date-time */
             at: string;
             record: components["schemas"]["LinkedView"];
-            /** @description what it adds */
+            /** @description its contribution */
             text: string;
         };
         ReportRow: {
@@ -7877,7 +7877,7 @@ export interface components {
             value: number | null;
         };
         RequestForm: {
-            /** @description who has to agree, as the form names them */
+            /** @description the approver groups, as the form labels them */
             approvers: string[];
             description?: string;
             key: string;
@@ -7891,14 +7891,14 @@ export interface components {
             answers: {
                 [key: string]: string;
             };
-            /** @description who asks; left out: you */
+            /** @description the requester; defaults to you */
             caller?: string;
-            /** @description made by the caller, so that a retry asks once */
+            /** @description generated by the client, so that a retry does not create a duplicate */
             id?: string;
             service: string;
         };
         RetentionInputBody: {
-            /** @description those of the dry run: nothing else is removed */
+            /** @description the records from the dry run; nothing else is erased */
             records: string[] | null;
         };
         RetryInputBody: {
@@ -7923,11 +7923,11 @@ export interface components {
             may: boolean;
             note: string;
             record: components["schemas"]["LinkedView"];
-            /** @description who has answered, or is asked; empty: nobody can be */
+            /** @description who answered or is asked to; empty if nobody is eligible */
             reviewer: string;
         };
         RiskInputBody: {
-            /** @description by question: the place of the answer, from 0. They are added to those that are there */
+            /** @description the zero-based index of the answer, by question; merged with the existing answers */
             answers: {
                 [key: string]: number;
             };
@@ -7939,40 +7939,40 @@ export interface components {
             done: number;
             /**
              * Format: int64
-             * @description the most harmless answer that this allows
+             * @description the lowest answer that the track record allows
              */
             least: number;
             /**
              * Format: int64
-             * @description closed as successful, also with issues, and cause of no incident
+             * @description closed as successful, with or without issues, and not the cause of any incident
              */
             successful: number;
         };
         RiskQuestion: {
             /**
              * Format: int64
-             * @description the place of the one that was chosen, from 0; null: none yet
+             * @description the zero-based index of the chosen answer; null if unanswered
              */
             answer: number | null;
-            /** @description from the most harmless to the gravest */
+            /** @description from lowest to highest risk */
             answers: string[];
             key: string;
             label: string;
-            /** @description what earlier changes say to it */
+            /** @description the track record of earlier changes */
             past?: components["schemas"]["RiskPast"];
             /** Format: int64 */
             weight: number;
         };
         RiskView: {
-            /** @description what raises the risk above that; empty: nothing does */
+            /** @description the condition that raises the risk above its score; empty if there is none */
             condition: string;
             /**
              * Format: int64
-             * @description what they could come to
+             * @description the highest possible sum
              */
             most: number;
             questions: components["schemas"]["RiskQuestion"][];
-            /** @description low, moderate, high or very_high; empty while nobody knows */
+            /** @description low, moderate, high or very_high; empty until it is assessed */
             risk: string;
             /**
              * Format: int64
@@ -7981,7 +7981,7 @@ export interface components {
             score: number | null;
             /**
              * Format: int64
-             * @description what the answers come to
+             * @description the sum of the answers' points
              */
             sum: number;
         };
@@ -7989,7 +7989,7 @@ export interface components {
             calledBy?: components["schemas"]["Ref"];
             /**
              * Format: int64
-             * @description in the call tree: how many calls lie before it
+             * @description its depth in the call tree
              */
             depth: number;
             deputy?: components["schemas"]["Reach"];
@@ -7998,7 +7998,7 @@ export interface components {
             role: components["schemas"]["Ref"];
         };
         RotaView: {
-            /** @description who would be called now, one after the other */
+            /** @description the current escalation order */
             chain: components["schemas"]["Ref"][];
             /**
              * Format: date-time
@@ -8009,7 +8009,7 @@ export interface components {
             members: components["schemas"]["Ref"][];
             rota: components["schemas"]["LinkedView"];
             shifts: components["schemas"]["ShiftView"][];
-            /** @description the one that counts: UTC where the rota's own is unknown */
+            /** @description the effective time zone; UTC if the rota's is unknown */
             zone: string;
         };
         RotationOrderInputBody: {
@@ -8040,7 +8040,7 @@ export interface components {
             /** Format: date-time */
             due: string | null;
             id: string;
-            /** @description a person who is not here any more */
+            /** @description the person is inactive */
             inactive?: boolean;
             kind: string;
             number: string | null;
@@ -8051,7 +8051,7 @@ export interface components {
             priority: string | null;
             priorityLabel?: string;
             provisional: string;
-            /** @description a person's roles, as people call them */
+            /** @description the labels of a person's roles */
             roles?: string[];
             service: components["schemas"]["Ref"] | null;
             site: string;
@@ -8061,7 +8061,7 @@ export interface components {
             tags: string[];
             team: components["schemas"]["Ref"] | null;
             title: string;
-            /** @description who has the thing */
+            /** @description the person who uses the asset */
             user?: components["schemas"]["Ref"];
         };
         Runbook: {
@@ -8077,13 +8077,13 @@ export interface components {
             real: boolean;
             /** Format: date-time */
             start: string;
-            /** @description the titles of the steps that you have in hand */
+            /** @description the titles of the steps that need your action */
             yours: string[];
         };
         SayInputBody: {
             /** @description the attached files that belong to it, by item; if left out, a reply takes your files that it names */
             files?: string[];
-            /** @description made by the caller, so that a retry says it once */
+            /** @description generated by the client, so that a retry does not create a duplicate */
             item?: string;
             text: string;
         };
@@ -8094,22 +8094,22 @@ export interface components {
             code?: string;
         };
         Scanned: {
-            /** @description somebody has seen it before in this stock-take */
+            /** @description it was already seen in this stock-take */
             again: boolean;
             /** @description null where it is unknown */
             asset: components["schemas"]["CountedAsset"] | null;
             code: string;
             /** @enum {string} */
             outcome: "found" | "elsewhere" | "retired" | "unknown";
-            /** @description the round that it was noted in */
+            /** @description the round in which it was recorded */
             round: string;
         };
         Schedule: {
-            /** @description of the calendar office */
+            /** @description the holidays of the calendar named office */
             holidays: components["schemas"]["ScheduleHoliday"][];
-            /** @description times for maintenance, and blackouts */
+            /** @description maintenance windows and blackouts */
             periods: components["schemas"]["SchedulePeriod"][];
-            /** @description by name; a change about several things is in several rows */
+            /** @description sorted by name; a change with several values appears in several rows */
             rows: components["schemas"]["ScheduleRow"][];
         };
         ScheduleHoliday: {
@@ -8123,27 +8123,27 @@ export interface components {
             spans: components["schemas"]["OpenSpan"][];
         };
         ScheduleRow: {
-            /** @description null: those about none */
+            /** @description null for changes without a value */
             about: components["schemas"]["Ref"] | null;
-            /** @description the first to begin first */
+            /** @description earliest start first */
             changes: components["schemas"]["ScheduledChange"][];
-            /** @description the places of the periods that hold for any of these changes */
+            /** @description the indexes of the periods that apply to any of these changes */
             periods: number[];
         };
         ScheduledChange: {
             /**
              * Format: int64
-             * @description how many things it gets in the way of
+             * @description the number of schedule conflicts
              */
             clashes: number;
             /** Format: date-time */
             end: string;
-            /** @description of an asset: the name of its class's picture, such as laptop */
+            /** @description for an asset: the icon of its class, such as laptop */
             icon?: string;
             id: string;
             kind: string;
             number?: string;
-            /** @description people notice it */
+            /** @description the change causes an outage */
             outage: boolean;
             provisional?: string;
             /** Format: date-time */
@@ -8156,69 +8156,69 @@ export interface components {
         ScoreView: {
             /**
              * Format: int64
-             * @description that came from it and are still here
+             * @description assets from this supplier that are not retired
              */
             assets: number;
             /**
              * Format: int64
-             * @description assets that are ordered
+             * @description assets on order
              */
             awaited: number;
             /** Format: int64 */
             broken: number;
             contacts: components["schemas"]["Contact"][];
-            /** @description those that run or will, then the others */
+            /** @description current and future contracts first */
             contracts: components["schemas"]["LinkedView"][];
             currency: string;
             /**
              * Format: int64
-             * @description from order to arrival, in half of the cases at most
+             * @description the median number of days from order to arrival
              */
             days: number | null;
             /**
              * Format: int64
-             * @description assets of it that were ordered and came
+             * @description the number of ordered assets that arrived
              */
             deliveries: number;
             /**
              * Format: int64
-             * @description how often it was done within the agreed time
+             * @description how often the target was met
              */
             kept: number;
             /**
              * Format: int64
-             * @description those that came after it, and those that should be here
+             * @description deliveries that arrived late or are overdue
              */
             late: number;
             /**
              * Format: int64
-             * @description open time until it was done with a ticket, in half of the cases at most; null: it never was
+             * @description the median resolution time in business minutes; null without data
              */
             minutes: number | null;
             /**
              * Format: int64
-             * @description those that came by the day on which they were expected
+             * @description deliveries that arrived by the expected date
              */
             onTime: number;
             /** Format: int64 */
             openTickets: number;
-            /** @description what was agreed with the team that stands for it */
+            /** @description the targets agreed with the team that represents the supplier */
             targets: components["schemas"]["AgreedTarget"][];
             /**
              * Format: int64
-             * @description that the team had
+             * @description the number of tickets assigned to that team
              */
             tickets: number;
             /**
              * Format: int64
-             * @description what the running contracts cost in a year
+             * @description the annual cost of the active contracts
              */
             yearly: number;
         };
         SearchHit: {
             /** Format: date-time */
             changedAt: string;
-            /** @description other numbers that it is known by: in the tool that it comes from, or before it moved */
+            /** @description its former numbers, from an import or from before a move */
             formerly?: string[];
             id: string;
             kind: string;
@@ -8226,7 +8226,7 @@ export interface components {
             provisional: string;
             /** Format: double */
             score: number;
-            /** @description HTML: escaped text with <mark> around what was found */
+            /** @description escaped HTML with <mark> around the matches */
             snippet: string;
             status?: string;
             title: string;
@@ -8238,7 +8238,7 @@ export interface components {
         Secrets: {
             /** @description opens the encrypted data folder */
             recoveryCode?: string;
-            /** @description begins the cluster anew when its nodes are lost */
+            /** @description recovers the cluster when its nodes are lost */
             recoveryKey?: string;
         };
         SendNoticeInputBody: {
@@ -8296,17 +8296,17 @@ export interface components {
             };
             id: string;
             kind: string;
-            /** @description it holds what only a newer Holdfast shows; that is kept, and shared unchanged */
+            /** @description it has data that only a newer Holdfast can show; that data is kept and synced unchanged */
             newer?: boolean;
             next: components["schemas"]["Step"][];
             number: string | null;
             /**
              * Format: int64
-             * @description changes to this record that are not yet agreed
+             * @description the number of tentative edits to this record
              */
             pending: number;
             provisional: string;
-            /** @description what a decision on this record judges, as it is shown here: hand it back with the step */
+            /** @description a token for the values that a decision on this record depends on; send it back with the transition */
             sight?: string;
             site: string;
             space: string;
@@ -8327,42 +8327,42 @@ export interface components {
             mark?: components["schemas"]["EditMark"];
             /**
              * Format: int64
-             * @description how long to wait at most; 30 when left out
+             * @description how long to wait at most; defaults to 30
              */
             seconds?: number;
         };
         Settled: {
-            /** @description the group has decided on all that this device had changed */
+            /** @description the cluster has decided on all edits of this device */
             agreed: boolean;
             /** @description this device's person is inactive, so its edits go to review */
             inactive?: boolean;
             /** @description the edits made after the mark that the leader parked for review */
             refused?: components["schemas"]["RefusedEdit"][];
-            /** @description how sharing stands */
+            /** @description the sync status as text */
             sentence: string;
             /**
              * Format: int64
-             * @description changes of all devices that are not agreed yet
+             * @description the number of tentative edits of all devices
              */
             waiting: number;
         };
         Setup: {
             dataFolder: string;
             /**
-             * @description why the data folder is shut; see /setup/unlock
+             * @description why the data folder is locked; see /setup/unlock
              * @enum {string}
              */
             locked?: "passphrase_missing" | "passphrase_wrong" | "keyring_missing" | "keyring_changed";
             person?: components["schemas"]["Ref"];
-            /** @description false: show the first run */
+            /** @description false until the first-run setup is complete */
             ready: boolean;
             /** @description the recovery code of a folder that was just encrypted; shown this once */
             recovery?: string;
             site?: components["schemas"]["SiteName"];
-            /** @description secrets were made here with keep=true that nobody has said to have written down: see /setup/secrets */
+            /** @description secrets created with keep=true are not yet confirmed as written down; see /setup/secrets */
             unwritten?: boolean;
             version: string;
-            /** @description that the data of this device was removed, and on whose word */
+            /** @description says that this device's data was erased, and on whose order */
             wiped?: string;
             /** @description the IANA time zone in which times are shown and read: the site's, or else this computer's */
             zone: string;
@@ -8380,18 +8380,18 @@ export interface components {
         };
         ShutOutWish: {
             /**
-             * @description left: its changes that are not agreed yet go to review; compromised: they are kept apart
+             * @description left: its tentative edits go to review; compromised: they are quarantined
              * @enum {string}
              */
             as: "left" | "compromised";
             why: string;
-            /** @description remove its data the next time it reaches a node */
+            /** @description erase its data the next time it reaches a node */
             wipe?: boolean;
         };
         Signature: {
             /** Format: date-time */
             at: string;
-            /** @description the visits that were signed are as they were signed */
+            /** @description the signed visits are unchanged since the signature */
             holds: boolean;
             /** @description the attached picture */
             item: string;
@@ -8402,13 +8402,13 @@ export interface components {
             at: string;
             /**
              * Format: date-time
-             * @description when it runs out
+             * @description when the certificate expires
              */
             certificate?: string;
-            /** @description the last 24: milliseconds of the slowest look, -1 where one failed, 0 where none is known */
+            /** @description the last 24 hours: the slowest response in milliseconds, -1 if a probe failed, 0 without data */
             hours: number[];
             /**
-             * @description stale: nothing was heard for two hours
+             * @description stale: no result for two hours
              * @enum {string}
              */
             outcome: "passed" | "failed" | "unknown" | "stale";
@@ -8427,7 +8427,7 @@ export interface components {
             zone?: string;
         };
         SitesWish: {
-            /** @description the code of the site where it stands */
+            /** @description the code of the device's home site */
             site: string;
             /** @description codes of further sites whose data it receives */
             sites: string[] | null;
@@ -8439,9 +8439,9 @@ export interface components {
             names?: string[];
         };
         SourceToken: {
-            /** @description to post to, on the gateway of any node */
+            /** @description the path to post to, on the gateway of any node */
             path: string;
-            /** @description it is shown this once; the one before is void once this is agreed */
+            /** @description shown only once; the previous token stops working when this one is committed */
             token: string;
         };
         SpaceStatus: {
@@ -8455,7 +8455,7 @@ export interface components {
         StartEventInputBody: {
             /**
              * Format: uuid
-             * @description the major incident that it is for: time runs from when its ticket was made
+             * @description the related major incident; the event then starts when its ticket was created
              */
             major?: string;
             /** @enum {string} */
@@ -8473,31 +8473,31 @@ export interface components {
         };
         StateStep: {
             label: string;
-            /** @description fields that a record needs for it */
+            /** @description the fields that the transition requires */
             required: string[];
             to: string;
         };
         Status: {
-            /** @description the first sync of this device, while it goes on */
+            /** @description the progress of this device's first sync, while it runs */
             arriving?: components["schemas"]["Arriving"];
-            /** @description the newest proven backup of this device */
+            /** @description the newest verified backup of this device */
             backup?: components["schemas"]["Backup"];
             checks: components["schemas"]["Check"][] | null;
             clock: components["schemas"]["ClockStatus"];
             cluster: components["schemas"]["NamedID"];
             /**
              * Format: int64
-             * @description conflicts and parked changes that wait for a person
+             * @description the number of conflicts and parked edits that need a decision
              */
             decisions: number;
             device: components["schemas"]["DeviceSelf"];
-            /** @description this device is a site of its own and shares with nobody yet */
+            /** @description this device runs a site alone and has no peers yet */
             embedded: boolean;
             /** @description this device's person is inactive, so it no longer syncs */
             inactive?: boolean;
-            /** @description the site was begun anew without this node, which decides nothing any more */
+            /** @description the cluster was recovered without this node, so it no longer votes */
             leftBehind?: boolean;
-            /** @description what happened to this device's data that its person should know at once */
+            /** @description urgent notices about this device's data */
             notices?: components["schemas"]["Check"][];
             peers: components["schemas"]["Peer"][];
             /** @description records by kind */
@@ -8505,7 +8505,7 @@ export interface components {
                 [key: string]: number;
             };
             sentence: string;
-            /** @description an administrator shut this device out: nobody shares with it any more */
+            /** @description an administrator revoked this device, so it no longer syncs */
             shutOut?: boolean;
             /** Format: date-time */
             since: string | null;
@@ -8514,7 +8514,7 @@ export interface components {
             state: "up_to_date" | "sharing" | "waiting" | "cut_off" | "paused";
             /**
              * Format: int64
-             * @description changes that are not agreed yet
+             * @description the number of tentative edits
              */
             waiting: number;
         };
@@ -8530,9 +8530,9 @@ export interface components {
             days: number;
             /** @description the newest first */
             past: components["schemas"]["OutageView"][];
-            /** @description live ones and all that an outage concerns; what does not work first */
+            /** @description live services and all those affected by an outage, failing ones first */
             services: components["schemas"]["ServiceStatus"][];
-            /** @description to read out or to paste */
+            /** @description a plain-text summary to read out or paste */
             text: string;
             /** @description the time zone of the times in the text */
             zone: string;
@@ -8544,10 +8544,10 @@ export interface components {
         };
         Step: {
             allowed: boolean;
-            /** @description what becomes of the open incidents of a problem that the step fixes */
+            /** @description what happens to the open incidents if the transition fixes a problem */
             frees?: components["schemas"]["Freed"];
             label: string;
-            /** @description fields that may be filled with the step */
+            /** @description optional fields of the transition */
             offered?: components["schemas"]["FormField"][];
             /** @description the phase of the state that it leads to */
             phase?: string;
@@ -8555,10 +8555,10 @@ export interface components {
             required: components["schemas"]["FormField"][];
             /**
              * Format: int64
-             * @description of the record that are still to be done, where the step ends the work: ask before it is taken
+             * @description the number of open tasks, if the transition ends the work; ask for confirmation first
              */
             tasks?: number;
-            /** @description the states between, by their labels, where it takes more than one step */
+            /** @description the labels of the intermediate states, if it takes several transitions */
             through?: string[];
             to: string;
         };
@@ -8579,7 +8579,7 @@ export interface components {
             place: string;
             /** @description seen, although they are retired or disposed of */
             retired: components["schemas"]["CountedAssets"];
-            /** @description of this week at this place, the first to begin first */
+            /** @description the rounds at this location in this week, earliest first */
             rounds: components["schemas"]["RoundView"][];
             unknown: components["schemas"]["UnknownCode"][];
         };
@@ -8590,19 +8590,19 @@ export interface components {
             supplies: components["schemas"]["SupplyView"][];
         };
         SupplyView: {
-            /** @description of an asset: the name of its class's picture, such as laptop */
+            /** @description for an asset: the icon of its class, such as laptop */
             icon?: string;
             id: string;
             kind: string;
-            /** @description the minimum is reached: time to order */
+            /** @description the reorder level is reached */
             low: boolean;
             /**
              * Format: int64
-             * @description 0: nobody said
+             * @description the reorder level; 0 if none is set
              */
             minimum: number;
             number?: string;
-            /** @description something of it waits to be shared */
+            /** @description it has edits that are not synced yet */
             pending: boolean;
             provisional?: string;
             /** Format: int64 */
@@ -8614,34 +8614,34 @@ export interface components {
             title: string;
         };
         Survey: {
-            /** @description the caller, or the agent on whose screen it was given */
+            /** @description the requester, or the agent who entered it */
             by?: components["schemas"]["Ref"];
             /** @description the ticket is resolved, and can be rated */
             open: boolean;
             rating?: components["schemas"]["Rating"];
         };
         SyncStatus: {
-            /** @description the first sync of this device, while it goes on */
+            /** @description the progress of this device's first sync, while it runs */
             arriving?: components["schemas"]["Arriving"];
             clock: components["schemas"]["ClockStatus"];
             cluster: components["schemas"]["NamedID"];
             /**
              * Format: int64
-             * @description conflicts and parked changes that wait for a person
+             * @description the number of conflicts and parked edits that need a decision
              */
             decisions: number;
             device: components["schemas"]["DeviceSelf"];
-            /** @description this device is a site of its own and shares with nobody yet */
+            /** @description this device runs a site alone and has no peers yet */
             embedded: boolean;
             /** @description this device's person is inactive, so it no longer syncs */
             inactive?: boolean;
-            /** @description the site was begun anew without this node, which decides nothing any more */
+            /** @description the cluster was recovered without this node, so it no longer votes */
             leftBehind?: boolean;
-            /** @description what happened to this device's data that its person should know at once */
+            /** @description urgent notices about this device's data */
             notices?: components["schemas"]["Check"][];
             peers: components["schemas"]["Peer"][];
             sentence: string;
-            /** @description an administrator shut this device out: nobody shares with it any more */
+            /** @description an administrator revoked this device, so it no longer syncs */
             shutOut?: boolean;
             /** Format: date-time */
             since: string | null;
@@ -8650,7 +8650,7 @@ export interface components {
             state: "up_to_date" | "sharing" | "waiting" | "cut_off" | "paused";
             /**
              * Format: int64
-             * @description changes that are not agreed yet
+             * @description the number of tentative edits
              */
             waiting: number;
         };
@@ -8665,23 +8665,23 @@ export interface components {
             tasks: components["schemas"]["TaskView"][];
         };
         TaskView: {
-            /** @description the titles of the tasks that have to be done before it and are not */
+            /** @description the titles of unfinished tasks that must be done first */
             after: string[];
             assignee: components["schemas"]["Ref"] | null;
-            /** @description the record may not go on without it; see the life cycle of its kind */
+            /** @description the record cannot proceed without it; see the workflow of its kind */
             compulsory: boolean;
             /** Format: date-time */
             dueOn: string | null;
-            /** @description of an asset: the name of its class's picture, such as laptop */
+            /** @description for an asset: the icon of its class, such as laptop */
             icon?: string;
             id: string;
             kind: string;
             number?: string;
             /** @description the merged ticket that it belongs to */
             on?: components["schemas"]["Ref"];
-            /** @description what it is done among, such as Test; may be empty */
+            /** @description its checklist section, such as Test; may be empty */
             part: string;
-            /** @description something of it waits to be shared */
+            /** @description it has edits that are not synced yet */
             pending: boolean;
             provisional?: string;
             status?: string;
@@ -8689,7 +8689,7 @@ export interface components {
             statusPhase?: string;
             /** Format: date-time */
             steppedAt: string | null;
-            /** @description empty: the program itself */
+            /** @description empty if the program made the transition */
             steppedBy: string;
             team: components["schemas"]["Ref"] | null;
             title: string;
@@ -8704,28 +8704,28 @@ export interface components {
             team: components["schemas"]["Ref"];
         };
         TermsView: {
-            /** @description the contracts that renewed each other, the first one first, this one among them */
+            /** @description the chain of renewals, oldest first, including this contract */
             chain: components["schemas"]["LinkedView"][];
             currency: string;
             /**
              * Format: int64
-             * @description until the last day for notice; below zero: it is too late
+             * @description days until the notice deadline; negative if it has passed
              */
             daysLeft: number;
-            /** @description the last day of the term; empty where none is agreed */
+            /** @description the last day of the term; empty if it is open-ended */
             end: string;
-            /** @description until when it goes on if nobody gives notice; left out where it ends */
+            /** @description the end of the next term if no notice is given; absent if it does not renew automatically */
             goesOnUntil?: string;
             /** @description no other contract renews it yet */
             mayRenew: boolean;
             noticeGiven?: string;
             /** @description the last day on which notice can be given */
             noticeUntil: string;
-            /** @description the last working day before it */
+            /** @description the last working day before the notice deadline */
             sendBy: string;
             /**
              * Format: int64
-             * @description what it costs in a year, in the smallest unit of the currency
+             * @description the annual cost in minor currency units
              */
             yearly: number;
         };
@@ -8734,7 +8734,7 @@ export interface components {
             templates: components["schemas"]["FormTemplate"][];
         };
         TicketView: {
-            /** @description who has to agree, and how it stands */
+            /** @description the approvers and their votes */
             approval?: components["schemas"]["ApprovalView"];
             archived: boolean;
             /** Format: date-time */
@@ -8748,27 +8748,27 @@ export interface components {
             fields: components["schemas"]["FieldView"][];
             id: string;
             kind: string;
-            /** @description the tickets that stand in this one */
+            /** @description the tickets merged into this one */
             merged?: components["schemas"]["MergedTicket"][];
-            /** @description the ticket that this one stands in, being the same matter */
+            /** @description the ticket into which this one was merged */
             mergedInto?: components["schemas"]["LinkedView"];
             /** @description the site that the ticket came from */
             movedFrom?: components["schemas"]["Whereabouts"];
-            /** @description the site that the ticket was moved to: this is what stayed behind */
+            /** @description the site to which the ticket was moved; this record is the stub left behind */
             movedTo?: components["schemas"]["Whereabouts"];
-            /** @description it holds what only a newer Holdfast shows; that is kept, and shared unchanged */
+            /** @description it has data that only a newer Holdfast can show; that data is kept and synced unchanged */
             newer?: boolean;
             next: components["schemas"]["Step"][];
             number: string | null;
             parked: components["schemas"]["Parked"][];
             /**
              * Format: int64
-             * @description changes to this record that are not yet agreed
+             * @description the number of tentative edits to this record
              */
             pending: number;
             priority: components["schemas"]["PriorityView"];
             provisional: string;
-            /** @description what a decision on this record judges, as it is shown here: hand it back with the step */
+            /** @description a token for the values that a decision on this record depends on; send it back with the transition */
             sight?: string;
             /** @description what was changed since somebody approved or rejected it */
             sinceDecided?: components["schemas"]["DifferenceView"][];
@@ -8787,14 +8787,14 @@ export interface components {
             /** Format: date-time */
             at: string;
             by?: components["schemas"]["Ref"];
-            /** @description where that is somebody else */
+            /** @description who entered it, if that was somebody else */
             enteredBy?: components["schemas"]["Ref"];
             id: string;
-            /** @description the one on which a file hangs */
+            /** @description the record to which the file is attached */
             record?: string;
             /**
              * Format: int64
-             * @description its number; 0: the event as a whole
+             * @description the step's number; 0 for the whole event
              */
             step: number;
             text: string;
@@ -8810,7 +8810,7 @@ export interface components {
             done: number;
             /**
              * Format: int64
-             * @description closed as successful, also with issues, and cause of no incident
+             * @description closed as successful, with or without issues, and not the cause of any incident
              */
             successful: number;
         };
@@ -8828,12 +8828,12 @@ export interface components {
             end?: string;
             /** Format: date-time */
             nextTry?: string;
-            /** @description in words */
+            /** @description as display text */
             outcome: string;
             record: components["schemas"]["Ref"];
             /**
              * Format: date-time
-             * @description of an invitation
+             * @description for an invitation: its start
              */
             start?: string;
             /** @description sender or recipient */
@@ -8855,13 +8855,13 @@ export interface components {
             round: string;
         };
         UnlockInputBody: {
-            /** @description the folder's; beside recoveryCode, its new one */
+            /** @description the folder's passphrase; together with recoveryCode, its new passphrase */
             passphrase?: string;
             /** @description when nothing else opens the folder */
             recoveryCode?: string;
         };
         Unproven: {
-            /** @description there is a plan for it */
+            /** @description a recovery plan covers it */
             planned: boolean;
             /** Format: int64 */
             rto: number;
@@ -8874,7 +8874,7 @@ export interface components {
              * @description warranty: the day of the purchase
              */
             bought?: string;
-            /** @description duplicate: the older device with the same tag or serial number; left: the person */
+            /** @description for duplicate: the older asset with the same tag or serial number; for left: the user */
             other: components["schemas"]["LinkedView"] | null;
             /**
              * Format: date-time
@@ -8882,26 +8882,26 @@ export interface components {
              */
             warranty?: string;
             /**
-             * @description left: its user has; retired: seen since; warranty: ended before the purchase
+             * @description left: its user has left; retired: it was seen after retirement; warranty: it ended before the purchase
              * @enum {string}
              */
             what: "duplicate" | "left" | "retired" | "warranty";
         };
         UntidyList: {
-            /** @description the first of them */
+            /** @description the first issues */
             found: components["schemas"]["Untidy"][];
             /** Format: int64 */
             total: number;
         };
         Upload: {
-            /** @description it hangs on the record already */
+            /** @description the file is already attached to the record */
             attached: boolean;
             item: string;
             /** @description the name that it will have */
             name: string;
             /**
              * Format: int64
-             * @description bytes that are here; go on from there
+             * @description bytes received so far; resume at this offset
              */
             received: number;
         };
@@ -8921,14 +8921,14 @@ export interface components {
             writtenOff: number;
         };
         ValueList: {
-            /** @description the most valuable first, at most 500; the table that can be saved has all */
+            /** @description highest value first, at most 500; the export has all */
             assets: components["schemas"]["ValueLine"][];
             /**
              * Format: int64
-             * @description the calendar year in which it begins, by which it is asked for
+             * @description the calendar year in which the fiscal year begins; use it as the year parameter
              */
             begins: number;
-            /** @description those of the highest value first */
+            /** @description highest value first */
             classes: components["schemas"]["ValueSum"][];
             currency: string;
             first: string;
@@ -8941,7 +8941,7 @@ export interface components {
             after: number;
             /** Format: int64 */
             before: number;
-            /** @description empty: all */
+            /** @description empty for the total of all classes */
             class: string;
             /** Format: int64 */
             count: number;
@@ -8955,16 +8955,16 @@ export interface components {
             currency: string;
             /**
              * Format: int64
-             * @description what it was sold for beyond its value; below zero: a loss
+             * @description the sale price minus the book value; negative for a loss
              */
             gain?: number;
-            /** @description fields without which nothing can be reckoned; empty: all are there */
+            /** @description empty fields that the calculation needs */
             lacking: string[];
             /** @description when it was sold or disposed of */
             left?: string;
             /**
              * Format: int64
-             * @description over how many it is written off
+             * @description the depreciation period
              */
             months: number;
             /** Format: int64 */
@@ -8973,7 +8973,7 @@ export interface components {
             soldFor?: number;
             /**
              * Format: int64
-             * @description today, or when it left
+             * @description the book value today, or on disposal
              */
             value: number;
             years: components["schemas"]["BookYear"][];
@@ -8990,11 +8990,11 @@ export interface components {
             /** Format: date-time */
             left: string | null;
             mine: boolean;
-            /** @description one of the times is before one that it follows */
+            /** @description the times are out of order */
             misordered?: boolean;
             /** @description such as 2 × Toner 26X */
             parts: string[];
-            /** @description something of it waits to be shared */
+            /** @description it has edits that are not synced yet */
             pending: boolean;
             /** Format: date-time */
             setOff: string | null;
@@ -9012,19 +9012,19 @@ export interface components {
         };
         VoteInputBody: {
             approve: boolean;
-            /** @description the meeting of the board in which it is said; its chair answers for all who are there */
+            /** @description the CAB meeting in which the vote is cast; its chair votes for all attendees */
             meeting?: string;
-            /** @description compulsory with a refusal */
+            /** @description required for a rejection */
             reason?: string;
-            /** @description the one that was shown; left out: the present one */
+            /** @description the round that was shown; defaults to the current one */
             round?: string;
         };
         Voter: {
             /** Format: date-time */
             at?: string;
-            /** @description who voted in their place */
+            /** @description the delegate who voted on their behalf */
             by?: components["schemas"]["Ref"];
-            /** @description not agreed yet */
+            /** @description not committed yet */
             pending?: boolean;
             person: components["schemas"]["Ref"];
             reason?: string;
@@ -9040,7 +9040,7 @@ export interface components {
             article: components["schemas"]["Ref"];
             /** Format: date-time */
             changedAt: string;
-            /** @description those that nobody has answered */
+            /** @description unanswered feedback */
             remarks: components["schemas"]["RemarkView"][];
             /**
              * Format: date-time
@@ -9055,12 +9055,12 @@ export interface components {
             action: string;
             /** Format: date-time */
             at: string;
-            /** @description the earlier change of the same device that it waits behind */
+            /** @description the earlier edit of the same device that blocks it */
             behind?: string;
             by: components["schemas"]["Ref"] | null;
             device: string;
             edit: string;
-            /** @description records that it changes and that nobody who is heard of here makes: it waits for them, and what its device did afterwards waits behind it. See give-up-changes */
+            /** @description missing records that it changes and that no known edit creates; they block it and all later edits of its device. See give-up-changes */
             lacks: string[];
             /** @description made by a newer Holdfast; it is kept, and takes effect after an update */
             newer: boolean;
@@ -9085,24 +9085,24 @@ export interface components {
             zone: string;
         };
         WorkaroundGoes: {
-            /** @description the caller's name */
+            /** @description the requester's name */
             caller: string;
             incident: components["schemas"]["LinkedView"];
         };
         WorkaroundInputBody: {
-            /** @description ids: only their callers are told; those of all open incidents when left out */
+            /** @description the ids of the incidents to notify; defaults to all open ones */
             incidents?: string[];
-            /** @description what to say; the problem's workaround when left out */
+            /** @description the message; defaults to the problem's workaround */
             text?: string;
         };
         WorkaroundView: {
-            /** @description the workaround as they read it, sanitised; empty while nobody has written it down */
+            /** @description the rendered workaround, sanitised; empty if there is none */
             html: string;
-            /** @description those who have not been told yet */
+            /** @description incidents whose requesters have not received it yet */
             to: components["schemas"]["WorkaroundGoes"][];
             /**
              * Format: int64
-             * @description how many have been told the very same
+             * @description the number of requesters who have already received this text
              */
             told: number;
         };
@@ -9691,19 +9691,19 @@ export interface operations {
                 tag?: string[];
                 service?: string[];
                 role?: string[];
-                /** @description people: yes, no, or - where nobody said */
+                /** @description for people: yes, no, or - if it is not set */
                 active?: string[];
                 mark?: string[];
                 phase?: string[];
-                /** @description only what a search for this finds */
+                /** @description only records that match this search */
                 q?: string;
-                /** @description the id of an import: only what it brought, or found here already, as long as the program runs */
+                /** @description the id of an import: only the records that it created or matched; valid until the program restarts */
                 import?: string;
                 /** @description a field, with - before it for descending */
                 sort?: string;
                 cursor?: string;
                 offset?: number;
-                /** @description a record's id: the page that has it in its middle, if the list has it */
+                /** @description a record's id: return the page centred on it, if it is in the list */
                 around?: string;
                 limit?: number;
             };
@@ -9736,7 +9736,7 @@ export interface operations {
     "fitting-articles": {
         parameters: {
             query: {
-                /** @description what is being written about */
+                /** @description the text for which to suggest articles */
                 text: string;
                 limit?: number;
             };
@@ -9862,21 +9862,21 @@ export interface operations {
     "asset-labels": {
         parameters: {
             query?: {
-                /** @description ids of assets; all of a list when left out */
+                /** @description ids of assets; defaults to all assets that match the list parameters */
                 record?: string[];
                 view?: string;
                 /** @description as for a list of records */
                 filter?: string[];
                 q?: string;
-                /** @description the maker's number of the sheet */
+                /** @description the manufacturer's code of the label sheet */
                 sheet?: "L4731" | "L7159" | "L7160" | "3475";
-                /** @description the place on the sheet of the first label: those before it are used up */
+                /** @description the position of the first unused label on the sheet */
                 first?: number;
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
             };
             header?: never;
@@ -9937,7 +9937,7 @@ export interface operations {
     "list-values": {
         parameters: {
             query?: {
-                /** @description where days begin and end, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone in which days begin and end, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
                 /** @description the calendar year in which the fiscal year begins; left out: the present one */
                 year?: number;
@@ -9974,9 +9974,9 @@ export interface operations {
         parameters: {
             query?: {
                 format?: "csv" | "xlsx";
-                /** @description what stands above the columns, in their order; the program's own words when left out */
+                /** @description the column headings, in order; defaults to the built-in ones */
                 headings?: string[];
-                /** @description what stands in place of the program's own words, such as Contract=Vertrag */
+                /** @description replacements for built-in labels, such as Contract=Vertrag */
                 words?: string[];
             };
             header?: never;
@@ -10008,7 +10008,7 @@ export interface operations {
     "merge-asset": {
         parameters: {
             query?: {
-                /** @description of the note that tells of it */
+                /** @description the language of the merge note */
                 language?: "en" | "de";
             };
             header?: never;
@@ -10046,7 +10046,7 @@ export interface operations {
     "get-value": {
         parameters: {
             query?: {
-                /** @description where days begin and end, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone in which days begin and end, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
             };
             header?: never;
@@ -10109,11 +10109,11 @@ export interface operations {
     "get-audit": {
         parameters: {
             query?: {
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
             };
             header?: never;
@@ -10147,11 +10147,11 @@ export interface operations {
     "audit-pack": {
         parameters: {
             query?: {
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
             };
             header?: never;
@@ -10185,22 +10185,22 @@ export interface operations {
     "get-board": {
         parameters: {
             query: {
-                /** @description several only where they share a list, as incident and request do */
+                /** @description several kinds are allowed only if they share a list, such as incident and request */
                 kind: string[];
                 /** @description open, all, mine, team, overdue, unassigned, pending, conflicts */
                 view?: string;
-                /** @description field:value, where the value is its key or what people call it; me is whoever works here, - is nothing. Of a date a span: due:2026-12-01..2026-12-31, due:..today, createdAt:today-7..today. import:ID for what an import brought, as long as the program runs. Several of one field: any of them; several fields: all of them */
+                /** @description field:value, where the value is a key or a label; me is the current user and - is empty. Dates take a range: due:2026-12-01..2026-12-31, due:..today, createdAt:today-7..today. import:ID selects the records of an import until the program restarts. Filters on the same field are combined with OR, others with AND */
                 filter?: string[];
-                /** @description leaves out filters that mean nothing any more, instead of refusing them */
+                /** @description ignore invalid filters instead of rejecting the request */
                 loose?: boolean;
-                /** @description where days begin and end, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone in which days begin and end, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description only what a search for this finds */
+                /** @description only records that match this search */
                 q?: string;
-                /** @description a field that its lists can be filtered by, with one value for each record */
+                /** @description a filterable field with one value per record */
                 by: string;
                 sort?: string;
-                /** @description how many records of each column are given */
+                /** @description the maximum number of records per column */
                 limit?: number;
             };
             header?: never;
@@ -10232,13 +10232,13 @@ export interface operations {
     "list-budgets": {
         parameters: {
             query?: {
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
-                /** @description the day at whose end they are looked at */
+                /** @description report the state at the end of this day */
                 on?: string;
             };
             header?: never;
@@ -10559,24 +10559,24 @@ export interface operations {
     "get-calendar": {
         parameters: {
             query: {
-                /** @description several only where they share a list, as incident and request do */
+                /** @description several kinds are allowed only if they share a list, such as incident and request */
                 kind: string[];
                 /** @description open, all, mine, team, overdue, unassigned, pending, conflicts */
                 view?: string;
-                /** @description field:value, where the value is its key or what people call it; me is whoever works here, - is nothing. Of a date a span: due:2026-12-01..2026-12-31, due:..today, createdAt:today-7..today. import:ID for what an import brought, as long as the program runs. Several of one field: any of them; several fields: all of them */
+                /** @description field:value, where the value is a key or a label; me is the current user and - is empty. Dates take a range: due:2026-12-01..2026-12-31, due:..today, createdAt:today-7..today. import:ID selects the records of an import until the program restarts. Filters on the same field are combined with OR, others with AND */
                 filter?: string[];
-                /** @description leaves out filters that mean nothing any more, instead of refusing them */
+                /** @description ignore invalid filters instead of rejecting the request */
                 loose?: boolean;
-                /** @description where days begin and end, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone in which days begin and end, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description only what a search for this finds */
+                /** @description only records that match this search */
                 q?: string;
                 /** @description one of the kind's dates */
                 by: string;
                 /** @description the first day, such as 2026-12-01 */
                 from: string;
                 days?: number;
-                /** @description how many records of each day are given */
+                /** @description the maximum number of records per day */
                 limit?: number;
             };
             header?: never;
@@ -10792,9 +10792,9 @@ export interface operations {
     "list-clashes": {
         parameters: {
             query?: {
-                /** @description as if it began then */
+                /** @description check this start instead of the planned one */
                 start?: string;
-                /** @description as if it ended then */
+                /** @description check this end instead of the planned one */
                 end?: string;
             };
             header?: never;
@@ -10828,11 +10828,11 @@ export interface operations {
     "draft-notice": {
         parameters: {
             query?: {
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
             };
             header?: never;
@@ -11785,11 +11785,11 @@ export interface operations {
     "event-report": {
         parameters: {
             query?: {
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
             };
             header?: never;
@@ -11916,11 +11916,11 @@ export interface operations {
     "paper-numbers": {
         parameters: {
             query?: {
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
             };
             header?: never;
@@ -12014,15 +12014,15 @@ export interface operations {
     "pack-page": {
         parameters: {
             query?: {
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
-                /** @description a site's code; all when left out */
+                /** @description a site's code; defaults to all */
                 site?: string;
-                /** @description an emergency role's id; all when left out */
+                /** @description an emergency role's id; defaults to all */
                 role?: string;
             };
             header?: never;
@@ -12054,15 +12054,15 @@ export interface operations {
     "pack-paper": {
         parameters: {
             query?: {
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
-                /** @description a site's code; all when left out */
+                /** @description a site's code; defaults to all */
                 site?: string;
-                /** @description an emergency role's id; all when left out */
+                /** @description an emergency role's id; defaults to all */
                 role?: string;
             };
             header?: never;
@@ -12123,11 +12123,11 @@ export interface operations {
     "service-status": {
         parameters: {
             query?: {
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
                 days?: number;
             };
@@ -12160,11 +12160,11 @@ export interface operations {
     "status-page": {
         parameters: {
             query?: {
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
                 days?: number;
             };
@@ -12197,11 +12197,11 @@ export interface operations {
     "status-paper": {
         parameters: {
             query?: {
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
             };
             header?: never;
@@ -12233,7 +12233,7 @@ export interface operations {
     "list-contract-reminders": {
         parameters: {
             query?: {
-                /** @description where days begin and end, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone in which days begin and end, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
             };
             header?: never;
@@ -12265,7 +12265,7 @@ export interface operations {
     "note-reminder": {
         parameters: {
             query?: {
-                /** @description where days begin and end, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone in which days begin and end, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
             };
             header?: never;
@@ -12299,7 +12299,7 @@ export interface operations {
     "renew-contract": {
         parameters: {
             query?: {
-                /** @description where days begin and end, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone in which days begin and end, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
             };
             header?: never;
@@ -12333,7 +12333,7 @@ export interface operations {
     "get-terms": {
         parameters: {
             query?: {
-                /** @description where days begin and end, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone in which days begin and end, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
             };
             header?: never;
@@ -12367,13 +12367,13 @@ export interface operations {
     "list-controls": {
         parameters: {
             query?: {
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
-                /** @description the id of a record: only those that it names */
+                /** @description a record's id: only the controls that it refers to */
                 of?: string;
             };
             header?: never;
@@ -12405,11 +12405,11 @@ export interface operations {
     "get-control": {
         parameters: {
             query?: {
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
             };
             header?: never;
@@ -12443,11 +12443,11 @@ export interface operations {
     coverage: {
         parameters: {
             query?: {
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
             };
             header?: never;
@@ -12695,9 +12695,9 @@ export interface operations {
     "list-endings": {
         parameters: {
             query?: {
-                /** @description where days begin and end, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone in which days begin and end, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description how far ahead */
+                /** @description how many days to look ahead */
                 days?: number;
             };
             header?: never;
@@ -12730,9 +12730,9 @@ export interface operations {
         parameters: {
             query?: {
                 format?: "csv" | "xlsx";
-                /** @description what stands above the columns, in their order; the program's own words when left out */
+                /** @description the column headings, in order; defaults to the built-in ones */
                 headings?: string[];
-                /** @description what stands in place of the program's own words, such as Contract=Vertrag */
+                /** @description replacements for built-in labels, such as Contract=Vertrag */
                 words?: string[];
             };
             header?: never;
@@ -12793,7 +12793,7 @@ export interface operations {
     export: {
         parameters: {
             query?: {
-                /** @description with the content of the attached files, in lines of kind file behind the records */
+                /** @description include the content of attachments, as lines of kind file after the records */
                 files?: boolean;
             };
             header?: never;
@@ -13217,11 +13217,11 @@ export interface operations {
     "propose-improvements": {
         parameters: {
             query?: {
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
             };
             header?: never;
@@ -13253,11 +13253,11 @@ export interface operations {
     measure: {
         parameters: {
             query?: {
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
             };
             header?: never;
@@ -13295,7 +13295,7 @@ export interface operations {
     "list-jobs": {
         parameters: {
             query?: {
-                /** @description where the day ends, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone of the day, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
             };
             header?: never;
@@ -13356,7 +13356,7 @@ export interface operations {
     "list-licence-positions": {
         parameters: {
             query?: {
-                /** @description where days begin and end, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone in which days begin and end, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
             };
             header?: never;
@@ -13388,7 +13388,7 @@ export interface operations {
     "get-licence-position": {
         parameters: {
             query?: {
-                /** @description where days begin and end, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone in which days begin and end, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
             };
             header?: never;
@@ -13422,7 +13422,7 @@ export interface operations {
     "list-macros": {
         parameters: {
             query?: {
-                /** @description the kinds of the records that are meant */
+                /** @description the kinds of the selected records */
                 kind?: string[];
             };
             header?: never;
@@ -13990,11 +13990,11 @@ export interface operations {
     "on-call-calendar": {
         parameters: {
             query?: {
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
             };
             header?: never;
@@ -14138,19 +14138,19 @@ export interface operations {
                 tag?: string[];
                 service?: string[];
                 role?: string[];
-                /** @description people: yes, no, or - where nobody said */
+                /** @description for people: yes, no, or - if it is not set */
                 active?: string[];
                 mark?: string[];
                 phase?: string[];
-                /** @description only what a search for this finds */
+                /** @description only records that match this search */
                 q?: string;
-                /** @description the id of an import: only what it brought, or found here already, as long as the program runs */
+                /** @description the id of an import: only the records that it created or matched; valid until the program restarts */
                 import?: string;
                 /** @description a field, with - before it for descending */
                 sort?: string;
                 cursor?: string;
                 offset?: number;
-                /** @description a record's id: the page that has it in its middle, if the list has it */
+                /** @description a record's id: return the page centred on it, if it is in the list */
                 around?: string;
                 limit?: number;
             };
@@ -14214,11 +14214,11 @@ export interface operations {
     "personal-data": {
         parameters: {
             query?: {
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
                 /** @description the id of their record, where they have one */
                 person?: string;
@@ -14254,11 +14254,11 @@ export interface operations {
     "personal-data-file": {
         parameters: {
             query?: {
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
                 /** @description the id of their record, where they have one */
                 person?: string;
@@ -14548,11 +14548,11 @@ export interface operations {
     portfolio: {
         parameters: {
             query?: {
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
             };
             header?: never;
@@ -14770,7 +14770,7 @@ export interface operations {
     "known-errors": {
         parameters: {
             query?: {
-                /** @description what is being typed; without one all of the service are given */
+                /** @description the text to match; without it, all known errors of the service are returned */
                 text?: string;
                 /** @description the id of a service: only its known errors, and those of no service */
                 service?: string;
@@ -14871,27 +14871,27 @@ export interface operations {
     "list-records": {
         parameters: {
             query: {
-                /** @description several only where they share a list, as incident and request do */
+                /** @description several kinds are allowed only if they share a list, such as incident and request */
                 kind: string[];
                 /** @description open, all, mine, team, overdue, unassigned, pending, conflicts */
                 view?: string;
-                /** @description field:value, where the value is its key or what people call it; me is whoever works here, - is nothing. Of a date a span: due:2026-12-01..2026-12-31, due:..today, createdAt:today-7..today. import:ID for what an import brought, as long as the program runs. Several of one field: any of them; several fields: all of them */
+                /** @description field:value, where the value is a key or a label; me is the current user and - is empty. Dates take a range: due:2026-12-01..2026-12-31, due:..today, createdAt:today-7..today. import:ID selects the records of an import until the program restarts. Filters on the same field are combined with OR, others with AND */
                 filter?: string[];
-                /** @description leaves out filters that mean nothing any more, instead of refusing them */
+                /** @description ignore invalid filters instead of rejecting the request */
                 loose?: boolean;
-                /** @description where days begin and end, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone in which days begin and end, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description only what a search for this finds */
+                /** @description only records that match this search */
                 q?: string;
-                /** @description whose values are given; - for none. All when this is left out */
+                /** @description the fields whose values are returned; - for none; defaults to all */
                 fields?: string[];
-                /** @description a field with one value: records with the same one stand together, and are sorted among themselves */
+                /** @description a single-valued field to group by; the sort order applies within each group */
                 group?: string;
                 /** @description a field, with - before it for descending */
                 sort?: string;
                 cursor?: string;
                 offset?: number;
-                /** @description a record's id: the page that has it in its middle, if the list has it */
+                /** @description a record's id: return the page centred on it, if it is in the list */
                 around?: string;
                 limit?: number;
             };
@@ -14990,30 +14990,30 @@ export interface operations {
     "export-records": {
         parameters: {
             query: {
-                /** @description several only where they share a list, as incident and request do */
+                /** @description several kinds are allowed only if they share a list, such as incident and request */
                 kind: string[];
                 /** @description open, all, mine, team, overdue, unassigned, pending, conflicts */
                 view?: string;
-                /** @description field:value, where the value is its key or what people call it; me is whoever works here, - is nothing. Of a date a span: due:2026-12-01..2026-12-31, due:..today, createdAt:today-7..today. import:ID for what an import brought, as long as the program runs. Several of one field: any of them; several fields: all of them */
+                /** @description field:value, where the value is a key or a label; me is the current user and - is empty. Dates take a range: due:2026-12-01..2026-12-31, due:..today, createdAt:today-7..today. import:ID selects the records of an import until the program restarts. Filters on the same field are combined with OR, others with AND */
                 filter?: string[];
-                /** @description leaves out filters that mean nothing any more, instead of refusing them */
+                /** @description ignore invalid filters instead of rejecting the request */
                 loose?: boolean;
-                /** @description where days begin and end, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone in which days begin and end, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description only what a search for this finds */
+                /** @description only records that match this search */
                 q?: string;
                 format?: "csv" | "xlsx" | "pdf";
-                /** @description the file's name, and in a pdf what stands above the list; the kind's name when left out */
+                /** @description the file name, and the heading of a PDF; defaults to the kind's name */
                 title?: string;
-                /** @description pdf: of the dates, and of what the document says itself */
+                /** @description for pdf: the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
                 /** @description a field, with - before it for descending */
                 sort?: string;
-                /** @description fields in the order of the table; also createdAt, changedAt, due, kind and site. Everything that a table can hold when this is left out */
+                /** @description the fields in column order; also createdAt, changedAt, due, kind and site; defaults to all exportable fields */
                 columns?: string[];
-                /** @description what stands above the columns, in their order; what the program calls them when left out */
+                /** @description the column headings, in order; defaults to the field labels */
                 headings?: string[];
             };
             header?: never;
@@ -15347,11 +15347,11 @@ export interface operations {
     "get-billing-history": {
         parameters: {
             query?: {
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
             };
             header?: never;
@@ -15420,11 +15420,11 @@ export interface operations {
     gauge: {
         parameters: {
             query?: {
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
             };
             header?: never;
@@ -15491,11 +15491,11 @@ export interface operations {
             query?: {
                 /** @description breaks: what breaks if it fails; needs: what it needs to work */
                 direction?: "breaks" | "needs";
-                /** @description how many steps away */
+                /** @description the maximum distance */
                 depth?: number;
                 /** @description only records of these kinds, such as service; the edges are left out then */
                 kind?: string[];
-                /** @description how many records are given; all are counted */
+                /** @description the maximum number of records returned; all are counted */
                 limit?: number;
             };
             header?: never;
@@ -15630,13 +15630,13 @@ export interface operations {
     "record-paper": {
         parameters: {
             query?: {
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
-                /** @description with internal notes, for colleagues */
+                /** @description include internal notes */
                 notes?: boolean;
             };
             header?: never;
@@ -15740,13 +15740,13 @@ export interface operations {
     "receipt-paper": {
         parameters: {
             query?: {
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
-                /** @description with internal notes, for colleagues */
+                /** @description include internal notes */
                 notes?: boolean;
             };
             header?: never;
@@ -15913,9 +15913,9 @@ export interface operations {
         parameters: {
             query?: {
                 format?: "csv" | "xlsx";
-                /** @description what stands above the columns, in their order; the program's own words when left out */
+                /** @description the column headings, in order; defaults to the built-in ones */
                 headings?: string[];
-                /** @description what stands in place of the program's own words, such as Contract=Vertrag */
+                /** @description replacements for built-in labels, such as Contract=Vertrag */
                 words?: string[];
             };
             header?: never;
@@ -16042,13 +16042,13 @@ export interface operations {
     "visit-report": {
         parameters: {
             query?: {
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
-                /** @description with internal notes, for colleagues */
+                /** @description include internal notes */
                 notes?: boolean;
             };
             header?: never;
@@ -16183,11 +16183,11 @@ export interface operations {
     "list-figures": {
         parameters: {
             query?: {
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
             };
             header?: never;
@@ -16219,30 +16219,30 @@ export interface operations {
     report: {
         parameters: {
             query?: {
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
                 /** @description such as 30d or last_month, see /reports; left out: all */
                 period?: string;
-                /** @description included: 2026-03-01, today-7, or RFC 3339 */
+                /** @description the start of the period, inclusive: 2026-03-01, today-7, or RFC 3339 */
                 from?: string;
-                /** @description not included */
+                /** @description the end of the period, exclusive */
                 to?: string;
                 /** @description a field, or day, week, month, quarter, year, or time for whichever fits */
                 by?: string;
                 /** @description FIELD=VALUE. Several of one field: any of them */
                 where?: string[];
-                /** @description of times; left out: median */
+                /** @description for time metrics; defaults to median */
                 statistic?: "median" | "mean" | "p90";
                 /** @description adds the definition and the records */
                 explain?: boolean;
                 /** @description the key of the row whose records these are */
                 row?: string;
                 offset?: number;
-                /** @description of the records; 0: all */
+                /** @description the maximum number of records; 0 for all */
                 limit?: number;
             };
             header?: never;
@@ -16278,28 +16278,28 @@ export interface operations {
             query?: {
                 format?: "pdf" | "csv" | "xlsx";
                 title?: string;
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
                 /** @description such as 30d or last_month, see /reports; left out: all */
                 period?: string;
-                /** @description included: 2026-03-01, today-7, or RFC 3339 */
+                /** @description the start of the period, inclusive: 2026-03-01, today-7, or RFC 3339 */
                 from?: string;
-                /** @description not included */
+                /** @description the end of the period, exclusive */
                 to?: string;
                 /** @description a field, or day, week, month, quarter, year, or time for whichever fits */
                 by?: string;
                 /** @description FIELD=VALUE. Several of one field: any of them */
                 where?: string[];
-                /** @description of times; left out: median */
+                /** @description for time metrics; defaults to median */
                 statistic?: "median" | "mean" | "p90";
             };
             header?: never;
             path: {
-                /** @description of a figure, or service for the service report */
+                /** @description the name of a metric, or service for the service report */
                 name: string;
             };
             cookie?: never;
@@ -16329,11 +16329,11 @@ export interface operations {
     "retention-dry-run": {
         parameters: {
             query?: {
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
             };
             header?: never;
@@ -16367,11 +16367,11 @@ export interface operations {
     "retention-run": {
         parameters: {
             query?: {
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
             };
             header?: never;
@@ -16409,11 +16409,11 @@ export interface operations {
     "heat-map": {
         parameters: {
             query?: {
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
             };
             header?: never;
@@ -16445,11 +16445,11 @@ export interface operations {
     "propose-risks": {
         parameters: {
             query?: {
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
             };
             header?: never;
@@ -16481,11 +16481,11 @@ export interface operations {
     "rated-risk": {
         parameters: {
             query?: {
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
             };
             header?: never;
@@ -16548,13 +16548,13 @@ export interface operations {
     "runbook-paper": {
         parameters: {
             query: {
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
-                /** @description of the runbook's file, such as runbooks/restore.md */
+                /** @description the runbook's path, such as runbooks/restore.md */
                 path: string;
             };
             header?: never;
@@ -16635,19 +16635,19 @@ export interface operations {
                 tag?: string[];
                 service?: string[];
                 role?: string[];
-                /** @description people: yes, no, or - where nobody said */
+                /** @description for people: yes, no, or - if it is not set */
                 active?: string[];
                 mark?: string[];
                 phase?: string[];
-                /** @description only what a search for this finds */
+                /** @description only records that match this search */
                 q?: string;
-                /** @description the id of an import: only what it brought, or found here already, as long as the program runs */
+                /** @description the id of an import: only the records that it created or matched; valid until the program restarts */
                 import?: string;
                 /** @description a field, with - before it for descending */
                 sort?: string;
                 cursor?: string;
                 offset?: number;
-                /** @description a record's id: the page that has it in its middle, if the list has it */
+                /** @description a record's id: return the page centred on it, if it is in the list */
                 around?: string;
                 limit?: number;
             };
@@ -16918,19 +16918,19 @@ export interface operations {
                 tag?: string[];
                 service?: string[];
                 role?: string[];
-                /** @description people: yes, no, or - where nobody said */
+                /** @description for people: yes, no, or - if it is not set */
                 active?: string[];
                 mark?: string[];
                 phase?: string[];
-                /** @description only what a search for this finds */
+                /** @description only records that match this search */
                 q?: string;
-                /** @description the id of an import: only what it brought, or found here already, as long as the program runs */
+                /** @description the id of an import: only the records that it created or matched; valid until the program restarts */
                 import?: string;
                 /** @description a field, with - before it for descending */
                 sort?: string;
                 cursor?: string;
                 offset?: number;
-                /** @description a record's id: the page that has it in its middle, if the list has it */
+                /** @description a record's id: return the page centred on it, if it is in the list */
                 around?: string;
                 limit?: number;
             };
@@ -17052,7 +17052,7 @@ export interface operations {
     "get-score": {
         parameters: {
             query?: {
-                /** @description where days begin and end, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone in which days begin and end, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
             };
             header?: never;
@@ -17903,11 +17903,11 @@ export interface operations {
     "list-targets": {
         parameters: {
             query?: {
-                /** @description of the dates, and of what the document says itself */
+                /** @description the language of dates and built-in texts */
                 language?: "en" | "de";
-                /** @description of the times, such as Europe/Berlin; the site's zone when it is left out */
+                /** @description the time zone, such as Europe/Berlin; defaults to the site's */
                 zone?: string;
-                /** @description what stands in place of the program's own words, such as In progress=In Bearbeitung */
+                /** @description replacements for built-in labels, such as In progress=In Bearbeitung */
                 words?: string[];
             };
             header?: never;
@@ -17989,19 +17989,19 @@ export interface operations {
                 tag?: string[];
                 service?: string[];
                 role?: string[];
-                /** @description people: yes, no, or - where nobody said */
+                /** @description for people: yes, no, or - if it is not set */
                 active?: string[];
                 mark?: string[];
                 phase?: string[];
-                /** @description only what a search for this finds */
+                /** @description only records that match this search */
                 q?: string;
-                /** @description the id of an import: only what it brought, or found here already, as long as the program runs */
+                /** @description the id of an import: only the records that it created or matched; valid until the program restarts */
                 import?: string;
                 /** @description a field, with - before it for descending */
                 sort?: string;
                 cursor?: string;
                 offset?: number;
-                /** @description a record's id: the page that has it in its middle, if the list has it */
+                /** @description a record's id: return the page centred on it, if it is in the list */
                 around?: string;
                 limit?: number;
             };
@@ -18080,19 +18080,19 @@ export interface operations {
                 tag?: string[];
                 service?: string[];
                 role?: string[];
-                /** @description people: yes, no, or - where nobody said */
+                /** @description for people: yes, no, or - if it is not set */
                 active?: string[];
                 mark?: string[];
                 phase?: string[];
-                /** @description only what a search for this finds */
+                /** @description only records that match this search */
                 q?: string;
-                /** @description the id of an import: only what it brought, or found here already, as long as the program runs */
+                /** @description the id of an import: only the records that it created or matched; valid until the program restarts */
                 import?: string;
                 /** @description a field, with - before it for descending */
                 sort?: string;
                 cursor?: string;
                 offset?: number;
-                /** @description a record's id: the page that has it in its middle, if the list has it */
+                /** @description a record's id: return the page centred on it, if it is in the list */
                 around?: string;
                 limit?: number;
             };
