@@ -1,4 +1,5 @@
-// Package attachment defines the files that hang on a record: the field that any kind may have, what stands in its items, and what of it may be believed.
+// Package attachment defines the files attached to a record: the field that any kind can have, the content of its entries, and how
+// untrusted file names and media types are sanitised.
 package attachment
 
 import (
@@ -17,23 +18,23 @@ import (
 // Field is the name of the field, on every kind that has it.
 const Field = "attachments"
 
-// Names in the map of the field's items.
+// Keys in the value of an attachment entry.
 const (
 	itemBlob  = "blob"  // SHA-256 of the content
 	itemName  = "name"  // of the file
 	itemSize  = "size"  // in bytes
 	itemMedia = "media" // type and subtype
 
-	itemSigner = "signer" // of a signature: who signed
-	itemSigned = "signed" // and what
+	itemSigner = "signer" // for a signature: who signed
+	itemSigned = "signed" // for a signature: the text that was signed
 )
 
-// Definition gives the field.
+// Definition returns the definition of the field.
 func Definition() record.Definition {
 	return record.Definition{Name: Field, Label: "Attachments", Rule: record.RuleList, Type: record.TypeEntry, Searchable: true}
 }
 
-// File is one attached file. Who attached it, when and on which device is the origin's.
+// File is one attachment. Origin says who attached it, when and on which device.
 type File struct {
 	ID     record.ID
 	Blob   record.Hash
@@ -41,14 +42,15 @@ type File struct {
 	Size   int64
 	Media  string
 	Origin record.Origin
-	// Signer and Signed are there for a signature: who gave it, and what stood above it. They are part of the same entry, so neither is ever had without the other.
+	// Signer and Signed are set for a signature: who signed, and the text above it. They are stored in the same entry as the image, so
+	// that they cannot be separated.
 	Signer, Signed string
 }
 
-// signedBytesMax bounds what a signature stands under.
+// signedBytesMax bounds the signed text.
 const signedBytesMax = 64 << 10
 
-// Check refuses what no file can be, in a sentence for the person who attaches it.
+// Check validates the file's size, name, type and signature. The error is a message for the person who attaches it.
 func (f *File) Check() error {
 	const op = "attachment.Check"
 	switch {
@@ -68,7 +70,7 @@ func (f *File) Check() error {
 	return nil
 }
 
-// Value gives what is stored of a file.
+// Value returns the stored form of the file's entry.
 func (f *File) Value() record.Value {
 	named := map[string]record.Value{
 		itemBlob: record.Bytes(f.Blob[:]), itemName: record.Text(f.Name), itemSize: record.Integer(f.Size), itemMedia: record.Text(f.Media),
@@ -79,7 +81,8 @@ func (f *File) Value() record.Value {
 	return record.Named(named)
 }
 
-// Read reads what is stored of a file; false when it is none. A peer may have written it: name and type are made harmless.
+// Read decodes a stored entry and reports whether it is valid. A peer may have written it, so the name and the media type are
+// sanitised.
 func Read(value record.Value) (File, bool) {
 	named := value.AsNamed()
 	blob := named[itemBlob].AsBytes()
@@ -94,7 +97,7 @@ func Read(value record.Value) (File, bool) {
 	return f, true
 }
 
-// Of gives the files of a record, oldest first.
+// Of returns the attachments of a record, oldest first.
 func Of(state *record.State) []File {
 	items := state.Fields[Field].Items
 	files := make([]File, 0, len(items))
@@ -107,7 +110,7 @@ func Of(state *record.State) []File {
 	return files
 }
 
-// Find gives one file of a record.
+// Find returns one attachment of a record by its id.
 func Find(state *record.State, id record.ID) (File, bool) {
 	files := Of(state)
 	i := slices.IndexFunc(files, func(f File) bool { return f.ID == id })
@@ -117,7 +120,7 @@ func Find(state *record.State, id record.ID) (File, bool) {
 	return files[i], true
 }
 
-// Blobs gives the content that mutations name, which their edit must name too so that it travels.
+// Blobs returns the hashes of the files that the mutations attach. Their edit must list them, so that the content is synced.
 func Blobs(mutations []record.Mutation) []record.Hash {
 	var named []record.Hash
 	for i := range mutations {
@@ -132,11 +135,11 @@ func Blobs(mutations []record.Mutation) []record.Hash {
 	return named
 }
 
-// unnamed is what a file is called whose name says nothing.
-const unnamed = "file"
+// fallbackName replaces a file name of which nothing usable is left.
+const fallbackName = "file"
 
-// Name gives a name that is safe to show and to save under on every system: no folders, no control or direction-changing characters, nothing that Windows
-// gives a meaning of its own, at most limit.FileNameBytesMax bytes.
+// SanitiseName returns a name that is safe to display and to save under on every system: no folders, no control or bidirectional
+// characters, nothing that Windows reserves, and at most limit.FileNameBytesMax bytes.
 func Name(given string) string {
 	name := path.Base(strings.ReplaceAll(strings.ToValidUTF8(given, ""), `\`, "/"))
 	name = strings.Map(func(r rune) rune {
@@ -150,16 +153,16 @@ func Name(given string) string {
 	}, name)
 	name = strings.TrimLeft(strings.TrimRight(name, ". "), " ")
 	if name == "" || strings.Trim(name, "._") == "" {
-		return unnamed
+		return fallbackName
 	}
-	if reserved(name) {
+	if isReservedName(name) {
 		name = "_" + name
 	}
-	return shortened(name)
+	return truncateName(name)
 }
 
-// reserved tells names that Windows keeps for devices, with any extension.
-func reserved(name string) bool {
+// isReservedName reports whether Windows reserves the name for a device, with any extension.
+func isReservedName(name string) bool {
 	stem, _, _ := strings.Cut(strings.ToUpper(name), ".")
 	stem = strings.TrimRight(stem, " ")
 	switch stem {
@@ -169,8 +172,8 @@ func reserved(name string) bool {
 	return len(stem) == 4 && (strings.HasPrefix(stem, "COM") || strings.HasPrefix(stem, "LPT")) && stem[3] >= '0' && stem[3] <= '9'
 }
 
-// shortened cuts a name in its middle, so that the extension stays.
-func shortened(name string) string {
+// truncateName shortens a name to the limit, keeping its extension.
+func truncateName(name string) string {
 	if len(name) <= limit.FileNameBytesMax {
 		return name
 	}
@@ -185,10 +188,10 @@ func shortened(name string) string {
 	return strings.TrimRight(stem, ". ") + extension
 }
 
-// Anything is the type of files that say nothing of themselves.
+// OctetStream is the media type of files of unknown type.
 const Anything = "application/octet-stream"
 
-// Media gives type and subtype in small letters, without parameters; Anything for what is no such thing.
+// NormaliseMediaType returns type and subtype in lower case without parameters, or OctetStream if the input is invalid.
 func Media(given string) string {
 	media, _, err := mime.ParseMediaType(given)
 	kind, _, pair := strings.Cut(media, "/")
@@ -198,13 +201,14 @@ func Media(given string) string {
 	return media
 }
 
-// pictures are the types that a browser draws without ever running anything in them.
-var pictures = []string{"image/png", "image/jpeg", "image/gif", "image/webp"}
+// safeImageTypes are the types that a browser displays without executing anything.
+var safeImageTypes = []string{"image/png", "image/jpeg", "image/gif", "image/webp"}
 
-// Picture reports whether files of a type may be shown in the interface. Only those; SVG and the like can carry scripts.
-func Picture(media string) bool { return slices.Contains(pictures, media) }
+// IsSafeImage reports whether files of a type may be displayed inline. SVG and similar types may not, because they can carry scripts.
+func Picture(media string) bool { return slices.Contains(safeImageTypes, media) }
 
-// Served gives the type that a file is handed out as. What a browser could take for a page or a script is handed out as bytes.
+// ServedType returns the media type with which a file is served. Anything that a browser could treat as a page or a script becomes
+// OctetStream.
 func Served(media string) string {
 	switch {
 	case strings.HasSuffix(media, "+xml"), strings.HasSuffix(media, "/xml"), strings.Contains(media, "html"), strings.Contains(media, "script"),
@@ -214,7 +218,7 @@ func Served(media string) string {
 	return media
 }
 
-// Path gives where the API has the content of a record's file. Texts show pictures by it.
+// Path returns the API path of an attachment's content. Markdown texts embed images by it.
 func Path(of, file record.ID) string {
 	return "/api/v1/records/" + of.String() + "/attachments/" + file.String() + "/content"
 }

@@ -49,7 +49,7 @@ func (l *laptop) write(t *testing.T, space record.Space, text string) (record.Se
 	return sealed, id
 }
 
-// history writes what two laptops agreed: commits of them in turns, in one space.
+// history returns the history of one space in which two laptops take turns.
 func history(t *testing.T, commits int) []byte {
 	t.Helper()
 	var out bytes.Buffer
@@ -98,7 +98,7 @@ func TestWholeHistoryHolds(t *testing.T) {
 	}
 }
 
-// withoutContent gives a history of five steps of which the last removed the content of the third; pin is what it says of that one.
+// withoutContent returns a history of five commits, of which the last erased the third. pin can alter what it records about that one.
 func withoutContent(t *testing.T, pin func(*record.RedactedCommit)) []byte {
 	t.Helper()
 	var out bytes.Buffer
@@ -147,7 +147,7 @@ func withoutContent(t *testing.T, pin func(*record.RedactedCommit)) []byte {
 	return out.Bytes()
 }
 
-// TestRemovedContentLeavesTheHistoryWhole: whoever removed something says so in a later step, and only then the history holds.
+// A history with erased content verifies only if a later commit records the erasure.
 func TestRemovedContentLeavesTheHistoryWhole(t *testing.T) {
 	whole := withoutContent(t, func(*record.RedactedCommit) {})
 	report, err := audit.Verify(bytes.NewReader(whole))
@@ -196,7 +196,7 @@ func TestAlteredEntryIsNamed(t *testing.T) {
 	}
 }
 
-// edited gives the history with entry number altered.
+// edited returns the history with the given entry altered.
 func edited(t *testing.T, whole []byte, number uint64, alter func(c *audit.Commit)) []byte {
 	t.Helper()
 	lines := bytes.SplitAfter(whole, []byte("\n"))
@@ -221,14 +221,14 @@ func TestEveryByteCounts(t *testing.T) {
 	for at := range whole {
 		altered := bytes.Clone(whole)
 		altered[at] ^= 1
-		if _, err := audit.Verify(bytes.NewReader(altered)); err == nil && !uncovered(whole, altered, at) {
+		if _, err := audit.Verify(bytes.NewReader(altered)); err == nil && !isUnhashed(whole, altered, at) {
 			t.Fatalf("byte %d is %q in place of %q, and nothing was found:\n%s", at, altered[at], whole[at], altered)
 		}
 	}
 }
 
-// uncovered tells whether the byte is one that no hash covers.
-func uncovered(whole, altered []byte, at int) bool {
+// isUnhashed reports whether no hash covers the byte.
+func isUnhashed(whole, altered []byte, at int) bool {
 	number := bytes.Count(whole[:at], []byte("\n"))
 	was, is := bytes.Split(whole, []byte("\n"))[number], bytes.Split(altered, []byte("\n"))[number]
 	if number == 0 {

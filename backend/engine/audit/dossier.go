@@ -7,21 +7,22 @@ import (
 	"io"
 )
 
-// Dossier is a page that any browser shows without a network or a script.
+// Dossier is an audit report that renders as one HTML page, which needs neither network nor scripts. The template dossier.html uses the
+// field names of these types.
 type Dossier struct {
 	Title, Language string
 	Notes           []string
 	Chapters        []Chapter
 }
 
-// Chapter is a part of it.
+// Chapter is a section of a dossier.
 type Chapter struct {
 	Heading string
 	Notes   []string
 	Sheets  []Sheet
 }
 
-// Sheet shows one record.
+// Sheet shows one record in a dossier.
 type Sheet struct {
 	Title  string
 	Folded bool
@@ -30,39 +31,39 @@ type Sheet struct {
 	Steps  []Step
 }
 
-// Fact is a value in words.
+// Fact is a labelled value as display text.
 type Fact struct{ Label, Text string }
 
-// Step is a change of one.
+// Step is one change of a field in a record's history.
 type Step struct {
 	Fact
-	Entry          uint64 // in the history of its space; 0: it is not agreed
+	Entry          uint64 // the commit number in its space; 0 if it is not committed yet
 	At, By, Result string
 }
 
-// Enclosure is a file; without content it is only named.
+// Enclosure is an attached file. If it has no content, only its name is shown.
 type Enclosure struct {
 	Name, Hash string
 	Content    []byte
 }
 
-// Address holds the file, as something to save and never to show.
+// Address returns a data URL of the file, typed so that a browser downloads it and never displays it.
 func (e Enclosure) Address() template.URL {
 	return template.URL("data:application/octet-stream;base64," + base64.StdEncoding.EncodeToString(e.Content))
 }
 
-// Begin starts a chapter.
+// AddChapter starts a chapter.
 func (d *Dossier) Begin(heading string, notes ...string) {
 	d.Chapters = append(d.Chapters, Chapter{Heading: heading, Notes: notes})
 }
 
-// Add puts a sheet into the chapter that was begun last.
+// Add appends a sheet to the last chapter.
 func (d *Dossier) Add(sheet Sheet) {
 	last := &d.Chapters[len(d.Chapters)-1]
 	last.Sheets = append(last.Sheets, sheet)
 }
 
-// Say adds a fact, unless it is empty.
+// AddFact adds a fact unless its text is empty.
 func (s *Sheet) Say(label, text string) {
 	if text != "" {
 		s.Facts = append(s.Facts, Fact{label, text})
@@ -72,7 +73,7 @@ func (s *Sheet) Say(label, text string) {
 //go:embed dossier.html
 var dossierPage string
 
-// Write gives it as HTML.
+// Write renders the dossier as HTML.
 func (d *Dossier) Write(to io.Writer) error {
 	return template.Must(template.New("dossier").Parse(dossierPage)).Execute(to, d)
 }

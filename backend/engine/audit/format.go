@@ -1,9 +1,9 @@
-// Package audit writes the agreed history of a cluster to a file and verifies such a file without any of its devices: every outcome chains the
-// hash of the one before it, every outcome names the hash of its edit, and every edit is signed, through its incarnation's chain, by the device
-// that wrote it (design section 7).
+// Package audit writes a cluster's committed history to a file and verifies such a file without any of its devices. Every outcome is
+// chained to the hash of the previous one and contains the hash of its edit, and every edit is signed, through its incarnation's chain,
+// by the device that wrote it.
 //
-// The file is JSON Lines: a Head, one Device for each author, then the commits of one space after the other in their order, each space closed by an
-// End. Bytes are base64, exactly as they were hashed and signed.
+// The file is JSON Lines: a Head, one Device for each author, and then each space's commits in order, closed by an End. Bytes are in
+// base64, exactly as they were hashed and signed.
 package audit
 
 import (
@@ -17,7 +17,7 @@ import (
 // FormatVersion is the version of the file.
 const FormatVersion = 1
 
-// Altered says that a history is not the one that was agreed.
+// Altered is the error code for a history that differs from what was committed.
 const Altered fault.Code = "history_altered"
 
 // Head is the first line.
@@ -27,14 +27,14 @@ type Head struct {
 	Made    time.Time `json:"made"`
 }
 
-// Device gives an author's public key. A device's id is made of its key, so the line proves itself.
+// Device holds an author's public key. A device's id is derived from its key, so the line verifies itself.
 type Device struct {
 	ID   string `json:"device"`
 	Name string `json:"name"`
 	Key  []byte `json:"key"` // Ed25519
 }
 
-// Commit is one step of a space's order.
+// Commit is one entry in a space's committed history.
 type Commit struct {
 	Space      record.Space `json:"space"`
 	Number     uint64       `json:"commit"`
@@ -44,20 +44,20 @@ type Commit struct {
 	Header     []byte       `json:"header"`
 	Payload    []byte       `json:"payload,omitempty"` // left out when it was redacted
 	Signature  []byte       `json:"signature,omitempty"`
-	// Removed says that the content of the step was removed for good: Outcome says what was decided and not what was written, and Chain is what a later step,
-	// which removed it, says of this one.
+	// Removed means that the commit's content was erased. Outcome then holds the decision without the written values, and Chain is the
+	// hash that the later erasing commit records for this one.
 	Removed bool   `json:"removed,omitempty"`
 	Chain   string `json:"chain"` // hex: record.ChainHash over every outcome up to this one
 }
 
-// End closes a space with what its replica says of it.
+// End closes a space with the last commit number and chain hash that its replica reports.
 type End struct {
 	Space record.Space `json:"end"`
 	Last  uint64       `json:"last"`
 	Chain string       `json:"head"` // hex: the chain at the last one
 }
 
-// line is any line of the file: the fields tell which.
+// line is any line of the file; the fields that are set show which.
 type line struct {
 	Head
 	Device

@@ -14,7 +14,8 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// A pack is a dossier and two comments: the history, zipped and in base64, and the seal over all before it, in hex.
+// A pack is a dossier followed by two HTML comments: the history, gzipped and in base64, and the seal over everything before it, in
+// hex.
 const (
 	historyBegins = "<!--holdfast-history-1 "
 	sealBegins    = "<!--holdfast-seal-1 "
@@ -27,7 +28,8 @@ type Signer interface {
 	Sign(message []byte) []byte
 }
 
-// digest tells whether content was changed. Where one byte was, the change of Weighted is its place times the change of Sum.
+// digest detects changes to content, and locates a single changed byte: the change of Weighted is then its offset times the change of
+// Sum.
 type digest struct {
 	Length, Sum, Weighted int64
 	Hash                  [sha256.Size]byte
@@ -42,16 +44,16 @@ func digestOf(content []byte) digest {
 	return d
 }
 
-// signed cannot be mistaken for anything else that a device signs.
-func (d digest) signed() []byte {
+// signedMessage returns the bytes to sign. Their prefix keeps them distinct from anything else that a device signs.
+func (d digest) signedMessage() []byte {
 	return fmt.Appendf(nil, "%s%d %d %d %x", sealBegins, d.Length, d.Sum, d.Weighted, d.Hash)
 }
 
-func (d digest) sealed(key, signature []byte) []byte {
-	return fmt.Appendf(d.signed(), " %x %x%s", key, signature, commentEnds)
+func (d digest) sealLine(key, signature []byte) []byte {
+	return fmt.Appendf(d.signedMessage(), " %x %x%s", key, signature, commentEnds)
 }
 
-// Pack gives a dossier with a history, sealed by a device that has written in it.
+// Pack returns a dossier with an embedded history, sealed by a device that has edits in that history.
 func Pack(dossier *Dossier, history func(io.Writer) error, by Signer) ([]byte, error) {
 	var pack bytes.Buffer
 	if err := dossier.Write(&pack); err != nil {
@@ -65,28 +67,29 @@ func Pack(dossier *Dossier, history func(io.Writer) error, by Signer) ([]byte, e
 	}
 	pack.WriteString(commentEnds)
 	d := digestOf(pack.Bytes())
-	pack.Write(d.sealed(by.PublicKey(), by.Sign(d.signed())))
+	pack.Write(d.sealLine(by.PublicKey(), by.Sign(d.signedMessage())))
 	return pack.Bytes(), nil
 }
 
-// IsPack tells one by the first bytes of a file, even where one of them was changed.
+// IsPack recognises a pack by the first bytes of a file, even if one of them was changed.
 func IsPack(beginning []byte) bool {
 	return bytes.HasPrefix(beginning, []byte("<!doctype")) || bytes.Contains(beginning, []byte("<html lang"))
 }
 
-// VerifyPack checks the seal of a pack, and then its history as Verify does. It fails with Altered, and names a single changed byte by its place from 1.
+// VerifyPack checks the seal of a pack, and then its history as Verify does. It fails with Altered, and reports the position of a
+// single changed byte, counted from 1.
 func VerifyPack(pack []byte) (*Report, error) {
 	at := max(bytes.LastIndex(pack, []byte(sealBegins)), 0)
 	content, seal := pack[:at], pack[at:]
-	var said digest
+	var claimed digest
 	var hash, key, signature []byte
-	_, err := fmt.Fscanf(bytes.NewReader(seal), sealBegins+"%d %d %d %x %x %x", &said.Length, &said.Sum, &said.Weighted, &hash, &key, &signature)
-	copy(said.Hash[:], hash)
-	if err != nil || len(key) != ed25519.PublicKeySize || !bytes.Equal(seal, said.sealed(key, signature)) || !ed25519.Verify(key, said.signed(), signature) {
+	_, err := fmt.Fscanf(bytes.NewReader(seal), sealBegins+"%d %d %d %x %x %x", &claimed.Length, &claimed.Sum, &claimed.Weighted, &hash, &key, &signature)
+	copy(claimed.Hash[:], hash)
+	if err != nil || len(key) != ed25519.PublicKeySize || !bytes.Equal(seal, claimed.sealLine(key, signature)) || !ed25519.Verify(key, claimed.signedMessage(), signature) {
 		return nil, packAltered("the seal in its last line is missing or changed. Copy the file as it is: an editor or a browser saves it differently")
 	}
-	if found := digestOf(content); found != said {
-		return nil, packAltered(said.difference(found, content))
+	if found := digestOf(content); found != claimed {
+		return nil, packAltered(claimed.describeDifference(found, content))
 	}
 	_, encoded, _ := bytes.Cut(bytes.TrimSuffix(content, []byte(commentEnds)), []byte(historyBegins))
 	history, err := gzip.NewReader(base64.NewDecoder(base64.StdEncoding, bytes.NewReader(encoded)))
@@ -105,16 +108,17 @@ func packAltered(how string) error {
 	return fault.Newf(Altered, "audit.VerifyPack", "The pack was altered: %s.", how)
 }
 
-func (d digest) difference(found digest, content []byte) string {
+// describeDifference explains how the content differs from the sealed digest.
+func (d digest) describeDifference(found digest, content []byte) string {
 	if found.Length != d.Length {
 		return fmt.Sprintf("%d bytes stand before its seal, not %d", found.Length, d.Length)
 	}
 	by := found.Sum - d.Sum
 	if at := (found.Weighted - d.Weighted) / cmp.Or(by, 1); at >= 0 && at < d.Length {
-		mended := bytes.Clone(content)
-		if mended[at] -= byte(by); sha256.Sum256(mended) == d.Hash {
+		repaired := bytes.Clone(content)
+		if repaired[at] -= byte(by); sha256.Sum256(repaired) == d.Hash {
 			line, around := bytes.Count(content[:at], []byte("\n"))+1, content[max(at-20, 0):min(at+20, d.Length)]
-			return fmt.Sprintf("byte %d, in line %d, is %q and was %q, within %q", at+1, line, content[at], mended[at], around)
+			return fmt.Sprintf("byte %d, in line %d, is %q and was %q, within %q", at+1, line, content[at], repaired[at], around)
 		}
 	}
 	return "several bytes were changed"

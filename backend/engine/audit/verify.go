@@ -17,21 +17,21 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Report says what a verified history holds.
+// Report summarises a verified history.
 type Report struct {
 	Head     Head          `json:"head"`
 	Devices  int           `json:"devices"`
 	Spaces   []SpaceReport `json:"spaces"`
-	SealedBy string        `json:"sealedBy,omitempty"` // of a pack: the device that made it
+	SealedBy string        `json:"sealedBy,omitempty"` // for a pack: the device that made it
 }
 
 // SpaceReport says how far a space was verified.
 type SpaceReport struct {
 	Space    record.Space `json:"space"`
 	Commits  uint64       `json:"commits"`
-	Chain    string       `json:"chain"`    // compare it with what a device says of the same commit number
-	Redacted int          `json:"redacted"` // edits whose content was removed; their hashes and signatures hold
-	// Unsigned counts the last edits of devices whose batch, which is signed on its last edit, is not wholly agreed yet.
+	Chain    string       `json:"chain"`    // to compare with a device's chain hash at the same commit number
+	Redacted int          `json:"redacted"` // edits whose content was erased; their hashes and signatures are still valid
+	// Unsigned counts the edits of batches that are only partly committed. A batch is signed on its last edit.
 	Unsigned int `json:"unsigned"`
 }
 
@@ -40,8 +40,9 @@ const lineBytesMax = 4 * limit.FrameBytesMax
 
 const opVerify = "audit.Verify"
 
-// Verify reads a history and checks every hash and signature in it. It fails with Altered, naming the first entry that is not what was agreed;
-// with fault.Invalid when this is no such file; with fault.NewerFormat for one that a newer Holdfast wrote. Memory does not grow with the history.
+// Verify reads a history and checks every hash and signature in it. It fails with Altered, naming the first entry that differs from
+// what was committed; with fault.Invalid if the file is not a history; and with fault.NewerFormat if a newer Holdfast wrote it. Memory
+// use does not grow with the history.
 func Verify(r io.Reader) (*Report, error) { return newVerifier().read(r) }
 
 func newVerifier() *verifier {
@@ -52,7 +53,7 @@ func (v *verifier) read(r io.Reader) (*Report, error) {
 	lines := bufio.NewScanner(r)
 	lines.Buffer(make([]byte, 0, 64<<10), lineBytesMax)
 	for v.number = 1; lines.Scan(); v.number++ {
-		if err := v.take(lines.Bytes()); err != nil {
+		if err := v.verifyLine(lines.Bytes()); err != nil {
 			return v.report, err
 		}
 	}
@@ -86,34 +87,34 @@ func notAHistory(err error) error {
 	)
 }
 
-// verifier is what a check remembers between two lines.
+// verifier holds the state of a verification between lines.
 type verifier struct {
 	report  *Report
-	number  int // of the line
+	number  int // the current line number
 	authors map[record.DeviceID]bool
 	keys    map[record.DeviceID]ed25519.PublicKey
-	space   *space // under way
+	space   *spaceState // the space being verified
 }
 
-// space is a space under way.
-type space struct {
-	name     record.Space
-	commits  uint64
-	chain    record.Hash
-	redacted int
-	runs     map[record.Incarnation]*run
-	// removed are the steps whose content is gone, with the chain around them: each waits for the step that removed it.
+// spaceState is the state of the space being verified.
+type spaceState struct {
+	name       record.Space
+	commits    uint64
+	chain      record.Hash
+	redacted   int
+	editChains map[record.Incarnation]*editChain
+	// removed holds the erased commits, with the chain hashes around them, until the commit that erased them confirms those.
 	removed map[uint64]record.RedactedCommit
 }
 
-// run is what is known of one device's chain of edits.
-type run struct {
+// editChain is the state of one incarnation's chain of edits.
+type editChain struct {
 	last     record.Hash
 	sequence uint64
 	unsigned []record.Sealed // headers only, since the last signature
 }
 
-func (v *verifier) take(raw []byte) error {
+func (v *verifier) verifyLine(raw []byte) error {
 	var l line
 	decoder := json.NewDecoder(bytes.NewReader(raw))
 	decoder.DisallowUnknownFields()
@@ -122,22 +123,22 @@ func (v *verifier) take(raw []byte) error {
 		err = errors.New("more than one value on a line")
 	}
 	if v.number == 1 {
-		return v.begin(l.Head, err)
+		return v.verifyHead(l.Head, err)
 	}
 	switch {
 	case err != nil:
 		return v.altered("cannot be read")
 	case l.Device.ID != "":
-		return v.admit(&l.Device)
+		return v.addDevice(&l.Device)
 	case l.Commit.Space != "":
-		return v.follow(&l.Commit)
+		return v.verifyCommit(&l.Commit)
 	case l.End.Space != "":
-		return v.close(&l.End)
+		return v.verifyEnd(&l.End)
 	}
 	return v.altered("is of no known kind")
 }
 
-func (v *verifier) begin(h Head, err error) error {
+func (v *verifier) verifyHead(h Head, err error) error {
 	switch {
 	case err != nil || h.Format == 0:
 		return notAHistory(err)
@@ -148,7 +149,7 @@ func (v *verifier) begin(h Head, err error) error {
 	return nil
 }
 
-func (v *verifier) admit(d *Device) error {
+func (v *verifier) addDevice(d *Device) error {
 	id, err := record.ParseDevice(d.ID)
 	if err != nil || len(d.Key) != ed25519.PublicKeySize || record.DeviceOf(d.Key) != id {
 		return v.altered("gives a device a key that is not its own")
@@ -158,10 +159,10 @@ func (v *verifier) admit(d *Device) error {
 	return nil
 }
 
-// follow checks that a commit is the next one of its space.
-func (v *verifier) follow(c *Commit) error {
+// verifyCommit checks that a commit is the next of its space and matches its signed edit.
+func (v *verifier) verifyCommit(c *Commit) error {
 	if v.space == nil {
-		v.space = &space{name: c.Space, runs: map[record.Incarnation]*run{}, removed: map[uint64]record.RedactedCommit{}}
+		v.space = &spaceState{name: c.Space, editChains: map[record.Incarnation]*editChain{}, removed: map[uint64]record.RedactedCommit{}}
 	}
 	s := v.space
 	if c.Space != s.name || c.Number != s.commits+1 {
@@ -179,18 +180,19 @@ func (v *verifier) follow(c *Commit) error {
 	if outcome.Commit != c.Number || outcome.Edit != edit.ID || outcome.Hash != sealed.Hash() || edit.Space != c.Space {
 		return v.alteredAt(c, "holds a decision about another edit")
 	}
-	if why := s.runOf(edit.ID.Incarnation).extend(edit, v.keys[edit.ID.Device]); why != "" {
+	if why := s.editChainOf(edit.ID.Incarnation).extend(edit, v.keys[edit.ID.Device]); why != "" {
 		return v.alteredAt(c, why)
 	}
 	if edit.Redacted() != c.Removed {
 		return v.alteredAt(c, "lacks its content, or should lack it")
 	}
 	v.authors[edit.ID.Device] = true
-	return v.chain(c, &outcome)
+	return v.verifyChain(c, &outcome)
 }
 
-// chain checks that a decision is the one that was agreed. Of one whose content was removed, a later one says so: it names the chain before and after it.
-func (v *verifier) chain(c *Commit, o *record.Outcome) error {
+// verifyChain checks an outcome against the hash chain. For an erased commit, a later one confirms the chain hashes before and after
+// it.
+func (v *verifier) verifyChain(c *Commit, o *record.Outcome) error {
 	s := v.space
 	before := s.chain
 	s.commits, s.chain = c.Number, record.ChainHash(before, c.Outcome)
@@ -217,15 +219,15 @@ func (v *verifier) chain(c *Commit, o *record.Outcome) error {
 	return nil
 }
 
-func (s *space) runOf(i record.Incarnation) *run {
-	if s.runs[i] == nil {
-		s.runs[i] = &run{}
+func (s *spaceState) editChainOf(i record.Incarnation) *editChain {
+	if s.editChains[i] == nil {
+		s.editChains[i] = &editChain{}
 	}
-	return s.runs[i]
+	return s.editChains[i]
 }
 
-// extend adds the device's next edit and checks the signature that covers it; it gives what is wrong, or "".
-func (r *run) extend(edit *record.Edit, key ed25519.PublicKey) string {
+// extend adds the device's next edit and checks the signature that covers it. It returns what is wrong, or "".
+func (r *editChain) extend(edit *record.Edit, key ed25519.PublicKey) string {
 	switch {
 	case key == nil:
 		return "names a device that the history does not introduce"
@@ -246,8 +248,8 @@ func (r *run) extend(edit *record.Edit, key ed25519.PublicKey) string {
 	return ""
 }
 
-// close ends a space: what was found must be what its replica said.
-func (v *verifier) close(e *End) error {
+// verifyEnd checks that the verified commits match what the replica reported for the space.
+func (v *verifier) verifyEnd(e *End) error {
 	s := v.space
 	switch {
 	case s == nil:
@@ -261,7 +263,7 @@ func (v *verifier) close(e *End) error {
 		return v.altered(fmt.Sprintf("does not name the last entry of %q", e.Space))
 	}
 	report := SpaceReport{Space: s.name, Commits: s.commits, Chain: e.Chain, Redacted: s.redacted}
-	for _, r := range s.runs {
+	for _, r := range s.editChains {
 		report.Unsigned += len(r.unsigned)
 	}
 	v.report.Spaces = append(v.report.Spaces, report)

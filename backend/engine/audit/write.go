@@ -8,7 +8,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Writer writes a history. Its methods fail when the writer below fails.
+// Writer writes a history file. Its methods return the errors of the underlying writer.
 type Writer struct {
 	out   *json.Encoder
 	chain record.Hash
@@ -24,7 +24,7 @@ func NewWriter(w io.Writer, head Head) (*Writer, error) {
 // Device adds an author, before the first of its edits.
 func (w *Writer) Device(d Device) error { return w.out.Encode(d) }
 
-// Commit adds the next step of a space, the first one with number 1, and gives it its chain hash; that of a removed step is after.
+// Commit writes the next commit of a space, starting at number 1, and sets its chain hash. For an erased commit that hash is after.
 func (w *Writer) Commit(c *Commit, after record.Hash) error {
 	if c.Number == 1 {
 		w.chain = record.Hash{}
@@ -36,7 +36,7 @@ func (w *Writer) Commit(c *Commit, after record.Hash) error {
 	return w.out.Encode(c)
 }
 
-// End closes the space that was written last, which its replica says to stand at f. It fails with Altered when that is not what was written.
+// End closes the current space, whose replica is at frontier f. It fails with Altered if the written commits do not lead to f.
 func (w *Writer) End(f record.Frontier) error {
 	if w.chain != f.Chain {
 		return fault.Newf(Altered, "audit.Writer.End",

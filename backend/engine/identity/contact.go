@@ -7,21 +7,22 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// How a person is reached when the office is not, and when they last said that this is right.
+// A person's emergency number, and when they last confirmed it.
 const (
 	FieldEmergencyPhone = "emergency_phone"
 	FieldConfirmedAt    = "contact_confirmed_at"
 )
 
-// confirmMonths has people confirm their numbers twice a year.
+// confirmMonths is how long a confirmation of contact details is valid.
 const confirmMonths = 6
 
-// ContactStale reports whether a person has to confirm how they are reached.
+// ContactStale reports whether a person must confirm their contact details again.
 func ContactStale(person *record.State, now time.Time) bool {
 	return !person.Time(FieldConfirmedAt).AddDate(0, confirmMonths, 0).After(now)
 }
 
-// OwnContact reports whether mutations say nothing but how their author is reached. Everybody may do that.
+// TouchesOnlyOwnContact reports whether the mutations only set the author's own emergency contact, language or notification
+// preferences. Everyone may do that.
 func OwnContact(author record.ID, mutations []record.Mutation) bool {
 	fields := []string{FieldEmergencyPhone, FieldConfirmedAt, FieldLanguage, FieldWishes}
 	return len(mutations) > 0 && !slices.ContainsFunc(mutations, func(m record.Mutation) bool {

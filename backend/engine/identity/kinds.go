@@ -1,4 +1,5 @@
-// Package identity defines persons, teams, sites and the devices that persons work on.
+// Package identity defines the record kinds for people, teams, sites, locations, enrolled devices and used invites, and looks people up
+// by address or name.
 package identity
 
 import (
@@ -15,7 +16,7 @@ const (
 	Team   = "team"
 	Site   = "site"
 	Device = "device"
-	// Invite is one that was used: its id follows from the invite, so that a cluster agrees to one device for each.
+	// Invite is an invite that was used. Its id is derived from the invite, so that the cluster admits only one device for each.
 	Invite = "invite"
 	// Location is a place within a site, as tickets name it: "Building 2, room 14".
 	Location = "location"
@@ -36,19 +37,20 @@ const (
 	FieldLead     = "team_lead"
 	FieldCapacity = "capacity_hours" // of a team: for its services
 	FieldMembers  = "members"
-	FieldPerson   = "person"    // of a device: who works on it
-	FieldRole     = "role"      // of a device: RoleDesktop or RoleNode
-	FieldKey      = "key"       // of a device: its Ed25519 public key
-	FieldSite     = "site"      // of a device or person: the site's code
-	FieldSites    = "sites"     // of a device: codes of further sites whose data it receives
-	FieldDevice   = "device"    // of an invite: the id of the device that it admitted
-	FieldAddress  = "address"   // of a device: "host:port" where others reach it
-	FieldRevoked  = "revoked"   // of a device: why it is shut out, or empty
-	FieldShutOut  = "shut_out"  // of a device that is shut out: Left or Compromised
-	FieldCopied   = "copied"    // of a device: two copies of it wrote under one name, and nobody has said since that this is settled
-	FieldWipe     = "wipe"      // of a device that is shut out: its data is to be removed at the next contact
-	FieldRuns     = "runs"      // of a device: the version of its program, as a node last met it; empty: it told none
-	FieldClockOff = "clock_off" // of a device: by how many seconds its clock is ahead of the sync nodes, below zero where it is behind; empty: it agrees
+	FieldPerson   = "person"   // of a device: who works on it
+	FieldRole     = "role"     // of a device: RoleDesktop or RoleNode
+	FieldKey      = "key"      // of a device: its Ed25519 public key
+	FieldSite     = "site"     // of a device or person: the site's code
+	FieldSites    = "sites"    // of a device: codes of further sites whose data it receives
+	FieldDevice   = "device"   // of an invite: the id of the device that it admitted
+	FieldAddress  = "address"  // of a device: "host:port" where others reach it
+	FieldRevoked  = "revoked"  // of a device: why it was revoked, or empty
+	FieldShutOut  = "shut_out" // of a revoked device: Left or Compromised
+	FieldCopied   = "copied"   // of a device: two copies of it wrote under one identity, and nobody has marked that as resolved
+	FieldWipe     = "wipe"     // of a revoked device: its data is to be wiped at the next contact
+	FieldRuns     = "runs"     // of a device: the program version that a sync node last saw; empty if it reported none
+	// of a device: seconds that its clock is ahead of the sync nodes, negative if behind; empty if it agrees
+	FieldClockOff = "clock_off"
 )
 
 // What a device is enrolled as.
@@ -57,27 +59,28 @@ const (
 	RoleNode    = "node"
 )
 
-// Why a device is shut out: what its changes that are not agreed yet are worth.
+// The reasons for revoking a device, which decide what happens to its uncommitted edits.
 const (
-	Left        = "left"        // its person or it went away in good order: they go to review
-	Compromised = "compromised" // lost, stolen or broken into: they are kept apart
+	Left        = "left"        // the person or the device left in good order; the edits go to review
+	Compromised = "compromised" // lost, stolen or broken into; the edits are quarantined
 )
 
-// DeviceRecord gives the id of a device's record: the device id itself.
+// DeviceRecord returns the id of a device's record, which is the device id itself.
 func DeviceRecord(device record.DeviceID) record.ID { return record.ID(device) }
 
-// InviteRecord gives the id of the record of an invite that was used. It says nothing of the invite's secret.
+// InviteRecord returns the record id of a used invite. It reveals nothing about the invite's secret.
 func InviteRecord(invite [16]byte) record.ID {
 	return uuid.NewSHA1(uuid.NameSpaceURL, append([]byte("holdfast:invite:"), invite[:]...))
 }
 
-// Works tells whether somebody is there at present: neither archived nor marked as inactive.
+// IsActive reports whether a person is neither archived nor marked as inactive.
 func Works(person *record.State) bool {
 	active := person.Shown(FieldActive)
 	return !person.Archived && (len(active) == 0 || active.AsFlag())
 }
 
-// SitesOf gives the codes of the sites whose data a device receives, the one where it stands first; none for a record that is no device's.
+// SitesOf returns the codes of the sites whose data a device receives, its own site first. It returns nil for a record that is not a
+// device.
 func SitesOf(device *record.State) []string {
 	if device == nil || device.Kind != Device || device.Shown(FieldSite).AsText() == "" {
 		return nil
@@ -92,7 +95,7 @@ func SitesOf(device *record.State) []string {
 	return sites
 }
 
-// Kinds gives the definitions of this area.
+// Kinds returns the kind definitions of this package.
 func Kinds() []record.Kind {
 	return []record.Kind{
 		{Name: Person, Label: "Person", Shared: true, Title: FieldTitle, Fields: append([]record.Definition{
@@ -107,7 +110,7 @@ func Kinds() []record.Kind {
 			{Name: FieldDeputy, Label: "Approves in their place", Rule: record.RuleRegister, Type: record.TypeRef, Target: Person},
 			{Name: FieldEmergencyPhone, Label: "Phone in an emergency", Rule: record.RuleRegister, Type: record.TypeText},
 			{Name: FieldConfirmedAt, Label: "Contact confirmed", Rule: record.RuleRegister, Type: record.TypeInstant},
-		}, reachFields()...)},
+		}, contactFields()...)},
 		{Name: Team, Label: "Team", Shared: true, Title: FieldTitle, Fields: []record.Definition{
 			{Name: FieldTitle, Label: "Name", Rule: record.RuleRegister, Type: record.TypeText, Required: true, Searchable: true},
 			{Name: "description", Label: "Description", Rule: record.RuleText, Type: record.TypeMarkdown, Searchable: true},

@@ -1,4 +1,5 @@
-// Package impact follows how assets, services and whatever else is related hang together: what breaks if one of them fails, and what it needs to work.
+// Package impact walks the dependency graph of assets, services and other records to find what fails when one of them does, and what it
+// needs to work.
 package impact
 
 import (
@@ -6,7 +7,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Direction is what somebody asks about a record.
+// Direction selects whether a walk finds dependants or dependencies.
 type Direction string
 
 // The directions.
@@ -15,60 +16,60 @@ const (
 	Needs  Direction = "needs"  // what it needs to work
 )
 
-// follows says for each direction which relations lead on, by what the record at hand is to the next one. Firm ones carry a failure further. The others are shown
-// and end there: whoever loses a backup or one of its connections still works.
-var follows = map[Direction]map[string]struct{ firm bool }{
+// followedLinks lists the link types that each direction follows, as seen from the current record. Hard links propagate a failure. The
+// others are shown but not followed further, because a record that loses a backup or one connection still works.
+var followedLinks = map[Direction]map[string]struct{ firm bool }{
 	Breaks: {link.Hosts: {true}, link.NeededBy: {true}, link.HasPart: {true}, link.BacksUp: {}, link.ConnectedTo: {}},
 	Needs: {
 		link.RunsOn:     {true},
 		link.DependsOn:  {true},
 		link.PartOf:     {true},
 		link.BackedUpBy: {},
-	}, // of two that are connected nobody says which needs the other
+	}, // ConnectedTo is absent, because it does not say which side needs the other
 }
 
-// Followed gives the relations that lead on in a direction, in a steady order.
-func Followed(direction Direction) []string {
+// FollowedLinks returns the link types that a walk in the direction follows, in a stable order.
+func FollowedLinks(direction Direction) []string {
 	var keys []string
 	for _, meaning := range link.Meanings() {
-		if _, leads := follows[direction][meaning.Key]; leads {
+		if _, leads := followedLinks[direction][meaning.Key]; leads {
 			keys = append(keys, meaning.Key)
 		}
 	}
 	return keys
 }
 
-// Relation is what one record is to another.
+// Relation is a link from one record to another.
 type Relation struct {
-	As string // the key of a meaning, as seen from the record that was asked about
+	As string // the link type, as seen from the queried record
 	To record.ID
 }
 
-// Relations gives what a record is to others, whichever of them says it, by meanings that were asked for.
-type Relations func(of record.ID, meanings []string) []Relation
+// Relations returns a record's links of the given types, whichever of the two records stores them.
+type Relations func(of record.ID, linkTypes []string) []Relation
 
 // Node is a record that was reached.
 type Node struct {
 	ID    record.ID
-	Steps int // from where the walk began
-	// Loose says that it goes on working: it loses a backup or a connection only.
+	Steps int // distance from the start of the walk
+	// Degraded means that the record keeps working and only loses a backup or a connection.
 	Loose bool
 }
 
-// Edge leads from a record to one that hangs on it, or that it needs.
+// Edge leads from a record to a dependant or a dependency.
 type Edge struct {
 	From, To record.ID
-	As       string // what From is to To
+	As       string // the link type, as seen from From
 	Loose    bool
-	// Circle says that it leads back to a record that led here: the walk ended with it.
+	// Cycle means that the edge leads back to a record on the path to it.
 	Circle bool
 }
 
 // Graph is what a walk found.
 type Graph struct {
-	Nodes []Node // those where it began first, then the nearest first
+	Nodes []Node // the starting records first, then by distance
 	Edges []Edge
-	// Further says that more hangs on the last ones than the depth allows to see, Cut that there are more records than the walk takes in.
+	// DepthExceeded means that more records lie beyond the depth limit, and Truncated that the record limit was reached.
 	Further, Cut bool
 }
 
@@ -78,51 +79,53 @@ type Limits struct {
 	Records int
 }
 
-// DepthMax is how many steps away people can ask for, RecordsMax how many records a walk takes in.
+// DepthMax is the greatest depth that a user can request, and RecordsMax the most records in a walk.
 const (
 	DepthMax   = 20
 	RecordsMax = 20_000
 )
 
-// Walk follows the relations from some records on, each record once. What breaks, or is needed, comes first, the nearest before the others.
+// Walk traverses the graph breadth-first from the given records, visiting each once. Records reached by hard links come first, the
+// nearest before the others.
 func Walk(from []record.ID, direction Direction, relations Relations, limits Limits) Graph {
-	w := walk{place: map[record.ID]int{}, limits: limits}
+	w := walk{nodeIndex: map[record.ID]int{}, limits: limits}
 	for _, id := range from {
-		w.reach(id, 0, false)
+		w.addNode(id, 0, false)
 	}
-	meanings := Followed(direction)
+	linkTypes := FollowedLinks(direction)
 	var loose []Edge
 	for at := 0; at < len(w.graph.Nodes); at++ {
 		node := w.graph.Nodes[at]
-		for _, relation := range relations(node.ID, meanings) {
+		for _, relation := range relations(node.ID, linkTypes) {
 			edge := Edge{From: node.ID, To: relation.To, As: relation.As}
-			if edge.Loose = !follows[direction][relation.As].firm; edge.Loose {
+			if edge.Loose = !followedLinks[direction][relation.As].firm; edge.Loose {
 				loose = append(loose, edge)
 			} else {
 				w.follow(edge, node.Steps+1)
 			}
 		}
 	}
-	w.markCircles()
-	w.addLoose(loose)
+	w.markCycles()
+	w.addSoftEdges(loose)
 	return w.graph
 }
 
 type walk struct {
-	graph  Graph
-	place  map[record.ID]int // of a node
-	limits Limits
+	graph     Graph
+	nodeIndex map[record.ID]int // index in graph.Nodes
+	limits    Limits
 }
 
-// follow takes an edge in with the record that it leads to, as far as the limits allow.
+// follow adds an edge and its target node, if the limits allow.
 func (w *walk) follow(edge Edge, steps int) {
-	if w.reach(edge.To, steps, edge.Loose) {
+	if w.addNode(edge.To, steps, edge.Loose) {
 		w.graph.Edges = append(w.graph.Edges, edge)
 	}
 }
 
-func (w *walk) reach(id record.ID, steps int, loose bool) bool {
-	if _, known := w.place[id]; known {
+// addNode adds a record unless it is already present, and reports whether it is in the graph.
+func (w *walk) addNode(id record.ID, steps int, loose bool) bool {
+	if _, known := w.nodeIndex[id]; known {
 		return true
 	}
 	if steps > w.limits.Steps {
@@ -133,53 +136,55 @@ func (w *walk) reach(id record.ID, steps int, loose bool) bool {
 		w.graph.Cut = true
 		return false
 	}
-	w.place[id] = len(w.graph.Nodes)
+	w.nodeIndex[id] = len(w.graph.Nodes)
 	w.graph.Nodes = append(w.graph.Nodes, Node{ID: id, Steps: steps, Loose: loose})
 	return true
 }
 
-// addLoose takes in what only loses something. Two records that are connected are so once, whichever was reached first.
-func (w *walk) addLoose(edges []Edge) {
+// addSoftEdges adds the links that do not propagate a failure. A connection between two records is added once, whichever was reached
+// first.
+func (w *walk) addSoftEdges(edges []Edge) {
 	drawn := map[[2]record.ID]bool{}
 	for _, edge := range edges {
 		if drawn[[2]record.ID{edge.To, edge.From}] {
 			continue
 		}
 		drawn[[2]record.ID{edge.From, edge.To}] = true
-		w.follow(edge, w.graph.Nodes[w.place[edge.From]].Steps+1)
+		w.follow(edge, w.graph.Nodes[w.nodeIndex[edge.From]].Steps+1)
 	}
 }
 
-// markCircles finds the edges that lead back to a record on the way to them.
-func (w *walk) markCircles() {
+// markCycles marks the back edges of a depth-first search.
+func (w *walk) markCycles() {
 	leaving := make([][]int, len(w.graph.Nodes))
 	for i, edge := range w.graph.Edges {
-		from := w.place[edge.From]
+		from := w.nodeIndex[edge.From]
 		leaving[from] = append(leaving[from], i)
 	}
-	const onTheWay, done = 1, 2
-	stands := make([]int, len(w.graph.Nodes))
+	const onPath, done = 1, 2
+	status := make([]int, len(w.graph.Nodes))
 	var visit func(at int)
 	visit = func(at int) {
-		stands[at] = onTheWay
+		status[at] = onPath
 		for _, i := range leaving[at] {
-			switch to := w.place[w.graph.Edges[i].To]; stands[to] {
-			case onTheWay:
+			switch to := w.nodeIndex[w.graph.Edges[i].To]; status[to] {
+			case onPath:
 				w.graph.Edges[i].Circle = true
 			case 0:
 				visit(to)
 			}
 		}
-		stands[at] = done
+		status[at] = done
 	}
 	for at := range w.graph.Nodes {
-		if stands[at] == 0 {
+		if status[at] == 0 {
 			visit(at)
 		}
 	}
 }
 
-// Reach gives some records and all that breaks with them, or that they need, however far away; not what only loses a backup or a connection.
+// Reach returns the given records and all that fail with them, or that they need, up to the maximum limits. It omits records that only
+// lose a backup or a connection.
 func Reach(from []record.ID, direction Direction, relations Relations) (reached []record.ID) {
 	for _, node := range Walk(from, direction, relations, Limits{Steps: DepthMax, Records: RecordsMax}).Nodes {
 		if !node.Loose {

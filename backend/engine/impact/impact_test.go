@@ -24,7 +24,7 @@ func id(n int) record.ID {
 	return id
 }
 
-// landscape says of records what they are to others, such as "1 runs_on 2", and knows both sides of it.
+// landscape is a list of links such as "1 runs_on 2", which it answers from both sides.
 type landscape []string
 
 func (l landscape) relations(of record.ID, meanings []string) []impact.Relation {
@@ -46,7 +46,7 @@ func (l landscape) relations(of record.ID, meanings []string) []impact.Relation 
 	return found
 }
 
-func told(graph impact.Graph) string {
+func formatGraph(graph impact.Graph) string {
 	var words []string
 	for _, node := range graph.Nodes {
 		word := fmt.Sprintf("%d@%d", node.ID[15]-1, node.Steps)
@@ -80,7 +80,7 @@ func TestAWalkFollowsWhatBreaksOrWhatIsNeeded(t *testing.T) {
 		{9, impact.Needs, 9, "9@0"},
 	} {
 		graph := impact.Walk([]record.ID{id(c.from)}, c.direction, site.relations, impact.Limits{Steps: c.steps, Records: 100})
-		if got := told(graph); got != c.want {
+		if got := formatGraph(graph); got != c.want {
 			t.Errorf("%s of %d within %d steps: %s, want %s", c.direction, c.from, c.steps, got, c.want)
 		}
 		if graph.Further != (c.from == 3 && c.steps == 1) {
@@ -91,12 +91,12 @@ func TestAWalkFollowsWhatBreaksOrWhatIsNeeded(t *testing.T) {
 
 func TestACircleEndsTheWalkAndIsShown(t *testing.T) {
 	ring := landscape{"1 depends_on 2", "2 depends_on 3", "3 depends_on 1", "4 depends_on 2", "4 depends_on 3"}
-	if got := told(impact.Walk([]record.ID{id(1)}, impact.Needs, ring.relations, all)); got != "1@0 2@1 3@2 3↺1" {
+	if got := formatGraph(impact.Walk([]record.ID{id(1)}, impact.Needs, ring.relations, all)); got != "1@0 2@1 3@2 3↺1" {
 		t.Error(got)
 	}
-	// Two ways to one record are no circle.
+	// Two paths to one record are not a cycle.
 	fork := landscape{"1 depends_on 2", "1 depends_on 3", "2 depends_on 4", "3 depends_on 4"}
-	if got := told(impact.Walk([]record.ID{id(1)}, impact.Needs, fork.relations, all)); got != "1@0 2@1 3@1 4@2" {
+	if got := formatGraph(impact.Walk([]record.ID{id(1)}, impact.Needs, fork.relations, all)); got != "1@0 2@1 3@1 4@2" {
 		t.Error(got)
 	}
 }
@@ -112,10 +112,10 @@ func TestAWalkTakesInNoMoreThanItsLimit(t *testing.T) {
 	}
 }
 
-// park is 10,000 assets in the lists of the program: each hangs on three before it, and so all of them on the first.
-type park struct{ assets, relations int }
+// assetFleet is 10,000 assets for the query tables. Each depends on three earlier ones, and so all depend on the first.
+type assetFleet struct{ assets, relations int }
 
-func (p park) EachView(_ context.Context, yield func(*record.State) error) error {
+func (p assetFleet) EachView(_ context.Context, yield func(*record.State) error) error {
 	for n := range p.assets {
 		var links []record.Element
 		for along := range p.relations / p.assets {
@@ -138,7 +138,7 @@ func (p park) EachView(_ context.Context, yield func(*record.State) error) error
 
 func BenchmarkWalk(b *testing.B) {
 	tables := query.NewTables(query.TablesConfig{
-		Store: park{10_000, 30_000}, Kinds: append(asset.Kinds(), catalog.Kinds()...),
+		Store: assetFleet{10_000, 30_000}, Kinds: append(asset.Kinds(), catalog.Kinds()...),
 		Phase:       func(*record.State) string { return "open" },
 		Provisional: func(*record.State) string { return "" }, Parked: func(record.ID) int { return 0 },
 	})

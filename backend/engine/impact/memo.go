@@ -2,7 +2,8 @@ package impact
 
 import "holdfast/backend/engine/record"
 
-// MemoizeByID finds out once for each asset what takes a walk through its relations.
+// MemoizeByID caches the results of find by record id, so that a costly walk runs once for each asset. The result is not safe for
+// concurrent use.
 func MemoizeByID[T any](find func(record.ID) T) func(record.ID) T {
 	found := map[record.ID]T{}
 	return func(id record.ID) T {

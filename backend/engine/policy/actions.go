@@ -1,7 +1,8 @@
-// Package policy answers who may do what, by roles. It is pure.
+// Package policy implements role-based access control: it defines the actions, validates roles and decides whether a set of roles may
+// perform an action. It does no I/O.
 package policy
 
-// Actions that roles grant. The names stand in configuration files, so they are only ever appended.
+// Actions that roles grant. Configuration files contain the names, so they can be added to but never changed.
 const (
 	TicketCreate   = "ticket.create"
 	TicketEdit     = "ticket.edit"
@@ -26,28 +27,28 @@ const (
 	ApprovalReassign = "approval.reassign"
 )
 
-// Everything is the wildcard: alone it grants every action, behind an area and a full stop every action of that area.
+// Everything is the wildcard. "*" grants every action, and "area.*" every action of one area.
 const Everything = "*"
 
-// Action is one thing that a role may grant.
+// Action is a permission that a role can grant.
 type Action struct {
 	Name  string
 	Label string // completes "may …": "publish configuration"
-	Like  string // the action whose grants hold for this one too, as long as no role names an action of its area; empty: none
+	Like  string // the action whose grants apply instead while no role mentions this action's area; may be empty
 }
 
-// The verbs of the actions that an area of records has.
+// The verbs of an area's actions.
 const (
 	Create  = "create"
 	Edit    = "edit"
 	Assign  = "assign"
 	Resolve = "resolve"
-	// Override sets a priority by hand.
+	// Override is setting a priority manually.
 	Override = "override"
 )
 
-// ActionsOf gives the actions of an area of records that goes by the grants of another one until a role names it. many is what people call such records:
-// "problems".
+// ActionsOf returns the actions of an area that inherits the grants of the area like until a role mentions it. many is the plural for
+// the labels, such as "problems".
 func ActionsOf(area, like, many string) []Action {
 	actions := make([]Action, 0, 5)
 	for _, verb := range []string{Create, Edit, Assign, Resolve} {
@@ -56,7 +57,7 @@ func ActionsOf(area, like, many string) []Action {
 	return append(actions, Action{Name: area + "." + Override, Label: "set the priority of " + many + " by hand", Like: like + "." + Override})
 }
 
-// Actions lists the actions that stand apart from the kinds of records, in display order, and those of the first areas.
+// Actions returns the built-in actions in display order: the general ones, and those of tickets, services and articles.
 func Actions() []Action {
 	return []Action{
 		{Name: TicketCreate, Label: "create tickets"},

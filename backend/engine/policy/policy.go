@@ -10,27 +10,27 @@ import (
 
 // Role is a named set of actions.
 type Role struct {
-	Key         string   `yaml:"key"` // stable: people's records hold it
+	Key         string   `yaml:"key"` // stored in people's records, so it must not change
 	Label       string   `yaml:"label"`
 	Description string   `yaml:"description"`
 	May         []string `yaml:"may"` // actions, "area.*" or "*"
 }
 
-// Decision is the answer to one question.
+// Decision is the result of a permission check.
 type Decision struct {
 	Allowed bool
-	Reason  string // one sentence for people, also when allowed
+	Reason  string // a sentence for the user, also when allowed
 }
 
-// Policy holds the roles. It never changes, so it is safe for concurrent use.
+// Policy holds the roles. It is immutable and safe for concurrent use.
 type Policy struct {
 	roles   []Role
 	labels  map[string]string
 	actions []Action
 }
 
-// Check gives everything that is wrong with a list of roles: doubled keys, and nobody who could repair it. An action that nobody knows is a notice: it may be
-// one of a newer version. further are actions beside those of Actions.
+// Check returns every problem of a list of roles: missing or duplicate keys, and the lack of any role that could publish a correction.
+// An unknown action is only a notice, because it may belong to a newer version. further lists actions in addition to Actions.
 func Check(roles []Role, further ...Action) []finding.Finding {
 	var findings []finding.Finding
 	repairable := false
@@ -47,18 +47,18 @@ func Check(roles []Role, further ...Action) []finding.Finding {
 	}
 	if !repairable {
 		findings = append(findings, finding.Finding{
-			Path: "roles", What: "No role may " + label(Actions(), ConfigPublish) + ", so nobody could ever change this again.",
+			Path: "roles", What: "No role may " + actionLabel(Actions(), ConfigPublish) + ", so nobody could ever change this again.",
 		})
 	}
 	return findings
 }
 
-// Unknown gives a notice for each action of the list at a path that this version does not know. further are actions beside those of Actions.
+// CheckActions returns a notice for each unknown action in the list at path. further lists actions in addition to Actions.
 func Unknown(path string, may []string, further ...Action) []finding.Finding {
 	var findings []finding.Finding
-	known := names(append(Actions(), further...))
+	known := actionNames(append(Actions(), further...))
 	for i, action := range may {
-		if !granted(action, known) {
+		if !matchesKnownAction(action, known) {
 			findings = append(findings, finding.Finding{
 				Path: fmt.Sprintf("%s[%d]", path, i), What: fmt.Sprintf("There is no action %q; it grants nothing.", action),
 				Allowed: append(slices.Clip(known), Everything), Notice: true,
@@ -68,7 +68,7 @@ func Unknown(path string, may []string, further ...Action) []finding.Finding {
 	return findings
 }
 
-// New makes a policy. The error names everything that Check finds and that is more than a notice.
+// New returns the policy for the roles. The error lists everything that Check finds, except notices.
 func New(roles []Role, further ...Action) (*Policy, error) {
 	if err := finding.Error(Check(roles, further...), "policy.New", "The list of roles"); err != nil {
 		return nil, err
@@ -83,31 +83,31 @@ func New(roles []Role, further ...Action) (*Policy, error) {
 	return p, nil
 }
 
-// Roles gives all roles in the order of the definition.
+// Roles returns all roles in the order of the definition.
 func (p *Policy) Roles() []Role { return slices.Clone(p.roles) }
 
 // Has reports whether there is a role with the key.
 func (p *Policy) Has(key string) bool { _, known := p.labels[key]; return known }
 
-// May answers whether somebody with the roles may do the action. Roles that do not exist grant nothing. An action that this version does
-// not know is granted only by the wildcards.
+// May decides whether a person with the held roles may perform the action. Unknown roles grant nothing, and an unknown action is
+// granted only by wildcards.
 func (p *Policy) May(held []string, action string) Decision {
 	var others []string
-	asked := p.standsFor(action)
+	asked := p.effectiveAction(action)
 	for _, r := range p.roles {
 		if !slices.ContainsFunc(r.May, func(granted string) bool { return covers(granted, asked) }) {
 			continue
 		}
 		if slices.Contains(held, r.Key) {
-			return Decision{true, fmt.Sprintf("The role %s may %s.", p.labels[r.Key], label(p.actions, action))}
+			return Decision{true, fmt.Sprintf("The role %s may %s.", p.labels[r.Key], actionLabel(p.actions, action))}
 		}
 		others = append(others, p.labels[r.Key])
 	}
-	return Decision{false, p.refusal(held, action, others)}
+	return Decision{false, p.denialMessage(held, action, others)}
 }
 
-// standsFor gives the action whose grants decide on one: itself, or that of an older area where no role names anything of its own area.
-func (p *Policy) standsFor(action string) string {
+// effectiveAction returns the action whose grants decide: the action itself, or its Like action if no role mentions its area.
+func (p *Policy) effectiveAction(action string) string {
 	at := slices.IndexFunc(p.actions, func(a Action) bool { return a.Name == action })
 	if at < 0 || p.actions[at].Like == "" {
 		return action
@@ -121,7 +121,7 @@ func (p *Policy) standsFor(action string) string {
 	return p.actions[at].Like
 }
 
-func (p *Policy) refusal(held []string, action string, others []string) string {
+func (p *Policy) denialMessage(held []string, action string, others []string) string {
 	who := "You have no role that this site knows"
 	var labels []string
 	for _, key := range held {
@@ -131,12 +131,12 @@ func (p *Policy) refusal(held []string, action string, others []string) string {
 	}
 	if len(labels) > 0 {
 		who = "Your role (" + strings.Join(labels, ", ") + ")"
-		return fmt.Sprintf("%s may not %s; this needs %s.", who, label(p.actions, action), oneOf(others))
+		return fmt.Sprintf("%s may not %s; this needs %s.", who, actionLabel(p.actions, action), joinWithOr(others))
 	}
-	return fmt.Sprintf("%s, so you may not %s; this needs %s.", who, label(p.actions, action), oneOf(others))
+	return fmt.Sprintf("%s, so you may not %s; this needs %s.", who, actionLabel(p.actions, action), joinWithOr(others))
 }
 
-func oneOf(labels []string) string {
+func joinWithOr(labels []string) string {
 	if len(labels) == 0 {
 		return "a role that nobody defined yet"
 	}
@@ -152,12 +152,12 @@ func covers(granted, asked string) bool {
 	return wild && strings.HasPrefix(asked, area+".")
 }
 
-// granted reports whether an entry of a role means at least one known action.
-func granted(entry string, known []string) bool {
+// matchesKnownAction reports whether an entry of a role covers at least one known action.
+func matchesKnownAction(entry string, known []string) bool {
 	return slices.ContainsFunc(known, func(action string) bool { return covers(entry, action) })
 }
 
-func names(actions []Action) []string {
+func actionNames(actions []Action) []string {
 	list := make([]string, len(actions))
 	for i, a := range actions {
 		list[i] = a.Name
@@ -165,7 +165,7 @@ func names(actions []Action) []string {
 	return list
 }
 
-func label(actions []Action, action string) string {
+func actionLabel(actions []Action, action string) string {
 	for _, a := range actions {
 		if a.Name == action {
 			return a.Label

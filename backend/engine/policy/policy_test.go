@@ -18,7 +18,7 @@ func roles() []policy.Role {
 	}
 }
 
-func made(t testing.TB) *policy.Policy {
+func newPolicy(t testing.TB) *policy.Policy {
 	t.Helper()
 	p, err := policy.New(roles())
 	if err != nil {
@@ -28,7 +28,7 @@ func made(t testing.TB) *policy.Policy {
 }
 
 func TestMay(t *testing.T) {
-	p := made(t)
+	p := newPolicy(t)
 	cases := []struct {
 		held    string
 		action  string
@@ -87,7 +87,7 @@ func TestFindings(t *testing.T) {
 	}
 }
 
-// An action that this version does not know may be one of a newer version: it is told and grants nothing.
+// An unknown action may belong to a newer version, so it is reported and grants nothing.
 func TestAnUnknownActionIsANotice(t *testing.T) {
 	for _, action := range []string{"ticket.fly", "planes.*"} {
 		list := roles()
@@ -104,7 +104,7 @@ func TestAnUnknownActionIsANotice(t *testing.T) {
 
 // More roles never allow less, and every action has a label that makes a sentence.
 func TestMoreRolesNeverAllowLess(t *testing.T) {
-	p := made(t)
+	p := newPolicy(t)
 	var actions []string
 	for _, a := range policy.Actions() {
 		actions = append(actions, a.Name)

@@ -1,4 +1,4 @@
-// Package priority derives how urgent a ticket is from whom it hits and how long it can wait. It is pure.
+// Package priority validates the priority matrix and derives a ticket's priority from its impact and urgency. It does no I/O.
 package priority
 
 import (
@@ -9,14 +9,14 @@ import (
 	"holdfast/backend/core/finding"
 )
 
-// Level is one step of a scale, the most serious first.
+// Level is one level of a scale. Scales list the most serious first.
 type Level struct {
-	Key   string `yaml:"key"` // stable: records hold it
+	Key   string `yaml:"key"` // stored in records, so it must not change
 	Label string `yaml:"label"`
 	Means string `yaml:"means"` // one line that helps people to choose
 }
 
-// Definition is a priority matrix as people write it.
+// Definition is a priority matrix as it is written in the configuration.
 type Definition struct {
 	Impacts    []Level `yaml:"impacts"`
 	Urgencies  []Level `yaml:"urgencies"`
@@ -25,20 +25,20 @@ type Definition struct {
 	Matrix [][]string `yaml:"matrix"`
 }
 
-// Usual is the impact and the urgency of a new ticket of which nobody says otherwise.
+// Defaults are the impact and the urgency of a new ticket that specifies none.
 type Usual struct {
 	Impact  string `yaml:"impact"`
 	Urgency string `yaml:"urgency"`
 }
 
-// Matrix answers from a valid definition. It never changes, so it is safe for concurrent use.
+// Matrix is a validated priority matrix. It is immutable and safe for concurrent use.
 type Matrix struct {
 	definition Definition
 	cells      map[[2]string]string
-	usual      Usual
+	defaults   Usual
 }
 
-// Check gives everything that is wrong with a matrix. Above all, more impact or more urgency must never make a ticket less important.
+// Check returns every problem of a matrix. In particular, a higher impact or urgency must never lower the priority.
 func Check(d Definition) []finding.Finding {
 	var findings []finding.Finding
 	for _, scale := range []struct {
@@ -67,7 +67,7 @@ func checkScale(name string, levels []Level) []finding.Finding {
 		if l.Key == "" {
 			findings = append(findings, finding.Finding{Path: path, What: "This level has no key."})
 		}
-		if index(levels[:i], l.Key) >= 0 {
+		if indexOfLevel(levels[:i], l.Key) >= 0 {
 			findings = append(findings, finding.Finding{Path: path, What: fmt.Sprintf("The level %q is defined twice.", l.Key)})
 		}
 	}
@@ -91,9 +91,9 @@ func checkShape(d Definition) []finding.Finding {
 			})
 		}
 		for j, key := range row {
-			if index(d.Priorities, key) < 0 {
+			if indexOfLevel(d.Priorities, key) < 0 {
 				findings = append(findings, finding.Finding{
-					Path: fmt.Sprintf("matrix[%d][%d]", i, j), What: fmt.Sprintf("There is no priority %q.", key), Allowed: keys(d.Priorities),
+					Path: fmt.Sprintf("matrix[%d][%d]", i, j), What: fmt.Sprintf("There is no priority %q.", key), Allowed: levelKeys(d.Priorities),
 				})
 			}
 		}
@@ -103,7 +103,7 @@ func checkShape(d Definition) []finding.Finding {
 
 func checkMonotone(d Definition) []finding.Finding {
 	var findings []finding.Finding
-	rank := func(i, j int) int { return index(d.Priorities, d.Matrix[i][j]) }
+	rank := func(i, j int) int { return indexOfLevel(d.Priorities, d.Matrix[i][j]) }
 	for i := range d.Impacts {
 		for j := range d.Urgencies {
 			path := fmt.Sprintf("matrix[%d][%d]", i, j)
@@ -120,12 +120,12 @@ func checkMonotone(d Definition) []finding.Finding {
 	return findings
 }
 
-// New makes a matrix. The error names everything that Check finds.
+// New returns the matrix for a definition. The error lists everything that Check finds.
 func New(d Definition) (*Matrix, error) {
 	if err := finding.Error(Check(d), "priority.New", "The priority matrix"); err != nil {
 		return nil, err
 	}
-	m := &Matrix{definition: d, cells: map[[2]string]string{}, usual: usualOf(d)}
+	m := &Matrix{definition: d, cells: map[[2]string]string{}, defaults: defaultsOf(d)}
 	for i, impact := range d.Impacts {
 		for j, urgency := range d.Urgencies {
 			m.cells[[2]string{impact.Key, urgency.Key}] = d.Matrix[i][j]
@@ -134,65 +134,65 @@ func New(d Definition) (*Matrix, error) {
 	return m, nil
 }
 
-// usualOf gives what most tickets are: one person is hit, and work goes on with difficulty.
-func usualOf(d Definition) Usual {
+// defaultsOf returns the lowest impact and the middle urgency, which fit most tickets: one person is affected and can still work.
+func defaultsOf(d Definition) Usual {
 	return Usual{Impact: d.Impacts[len(d.Impacts)-1].Key, Urgency: d.Urgencies[len(d.Urgencies)/2].Key}
 }
 
-// CheckUsual gives what of u is not on the scales. What it leaves open is fine.
+// CheckDefaults returns a finding for each default that is not on its scale. Empty values are valid.
 func (m *Matrix) CheckUsual(u Usual) []finding.Finding {
 	var findings []finding.Finding
 	for _, chosen := range []struct {
 		name, key string
 		levels    []Level
 	}{{"impact", u.Impact, m.definition.Impacts}, {"urgency", u.Urgency, m.definition.Urgencies}} {
-		if chosen.key != "" && index(chosen.levels, chosen.key) < 0 {
+		if chosen.key != "" && indexOfLevel(chosen.levels, chosen.key) < 0 {
 			findings = append(findings, finding.Finding{
-				Path: chosen.name, What: fmt.Sprintf("There is no %s %q.", chosen.name, chosen.key), Allowed: keys(chosen.levels),
+				Path: chosen.name, What: fmt.Sprintf("There is no %s %q.", chosen.name, chosen.key), Allowed: levelKeys(chosen.levels),
 			})
 		}
 	}
 	return findings
 }
 
-// WithUsual gives the matrix with another usual impact and urgency, as far as u names them. They must be on the scales.
+// WithDefaults returns a copy of the matrix with the non-empty defaults of u, which must be on the scales.
 func (m *Matrix) WithUsual(u Usual) *Matrix {
 	changed := *m
-	changed.usual = Usual{Impact: cmp.Or(u.Impact, m.usual.Impact), Urgency: cmp.Or(u.Urgency, m.usual.Urgency)}
+	changed.defaults = Usual{Impact: cmp.Or(u.Impact, m.defaults.Impact), Urgency: cmp.Or(u.Urgency, m.defaults.Urgency)}
 	return &changed
 }
 
-// Usual gives the impact and the urgency of a new ticket of which nobody says otherwise.
-func (m *Matrix) Usual() Usual { return m.usual }
+// Defaults returns the impact and the urgency of a new ticket that specifies none.
+func (m *Matrix) Usual() Usual { return m.defaults }
 
-// Priority gives the key of the priority for an impact and an urgency, or false when either is not on its scale.
+// Priority returns the priority key for an impact and an urgency, or false if either is not on its scale.
 func (m *Matrix) Priority(impact, urgency string) (string, bool) {
 	key, known := m.cells[[2]string{impact, urgency}]
 	return key, known
 }
 
-// Impacts gives the scale of impacts, the most serious first.
+// Impacts returns the impact scale, the most serious first.
 func (m *Matrix) Impacts() []Level { return slices.Clone(m.definition.Impacts) }
 
-// Urgencies gives the scale of urgencies, the most serious first.
+// Urgencies returns the urgency scale, the most serious first.
 func (m *Matrix) Urgencies() []Level { return slices.Clone(m.definition.Urgencies) }
 
-// Priorities gives the scale of priorities, the most serious first.
+// Priorities returns the priority scale, the most serious first.
 func (m *Matrix) Priorities() []Level { return slices.Clone(m.definition.Priorities) }
 
-// Label gives what people call a priority: the key itself when it is not on the scale.
+// Label returns a priority's label, or the key itself if it is unknown or has none.
 func (m *Matrix) Label(key string) string {
-	if i := index(m.definition.Priorities, key); i >= 0 && m.definition.Priorities[i].Label != "" {
+	if i := indexOfLevel(m.definition.Priorities, key); i >= 0 && m.definition.Priorities[i].Label != "" {
 		return m.definition.Priorities[i].Label
 	}
 	return key
 }
 
-func index(levels []Level, key string) int {
+func indexOfLevel(levels []Level, key string) int {
 	return slices.IndexFunc(levels, func(l Level) bool { return l.Key == key })
 }
 
-func keys(levels []Level) []string {
+func levelKeys(levels []Level) []string {
 	list := make([]string, len(levels))
 	for i, l := range levels {
 		list[i] = l.Key

@@ -18,7 +18,7 @@ func scale(n int) []priority.Level {
 	return levels
 }
 
-// definition gives a matrix from words such as "1 2 3 / 2 3 4".
+// definition parses a matrix from text such as "1 2 3 / 2 3 4".
 func definition(priorities int, text string) priority.Definition {
 	d := priority.Definition{Priorities: scale(priorities)}
 	for _, row := range strings.Split(text, "/") {

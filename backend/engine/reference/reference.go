@@ -14,7 +14,7 @@ import (
 // Name is a record's name or id as a configuration file writes it.
 type Name struct{ File, Text string }
 
-// Key gives the form in which names are compared.
+// Key returns the form in which names are compared.
 func Key(name string) string { return strings.ToLower(strings.TrimSpace(name)) }
 
 // Tenure is a period in which a record had a name.
@@ -58,8 +58,8 @@ func Tenures(state *record.State, fields []string, history []record.Change) (all
 	return all
 }
 
-// Resolve picks, from all tenures of one name, the records that the name means. published gives the time since which the file contains
-// the name, and is called only where the name has passed from one record to another. Records that share the name today all count.
+// Resolve picks, from all tenures of one name, the records that the name means. published returns the time since which the file
+// contains the name, and is called only if the name has passed from one record to another. All records that share the name today count.
 func Resolve(tenures []Tenure, published func() clock.Stamp) []record.ID {
 	current := recordsOf(tenures, func(t Tenure) bool { return t.To == 0 })
 	if all := recordsOf(tenures, func(Tenure) bool { return true }); len(all) <= 1 || len(all) == len(current) {
@@ -76,7 +76,8 @@ func Resolve(tenures []Tenure, published func() clock.Stamp) []record.ID {
 	return meant
 }
 
-// nearest gives the first tenure after an instant, because a file may be published before the record exists, or else the last before it.
+// nearest returns the first tenure after an instant, because a file may be published before the record exists, or else the last before
+// it.
 func nearest(tenures []Tenure, at clock.Stamp) Tenure {
 	later := slices.DeleteFunc(slices.Clone(tenures), func(t Tenure) bool { return t.From <= at })
 	if len(later) > 0 {

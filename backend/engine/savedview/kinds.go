@@ -1,4 +1,4 @@
-// Package savedview defines saved views: what somebody once chose to see of the records of a kind, under a name.
+// Package savedview defines saved views: named filters, columns and layouts for a list of records.
 package savedview
 
 import (
@@ -12,28 +12,28 @@ const View = "view"
 // Names of the fields.
 const (
 	FieldTitle   = "title"
-	FieldKinds   = "kinds"   // the kinds that it lists, with spaces between
-	FieldFor     = "for"     // whom it is for: ForPerson, ForTeam or ForSite
+	FieldKinds   = "kinds"   // the kinds that it lists, separated by spaces
+	FieldFor     = "for"     // its audience: ForPerson, ForTeam or ForSite
 	FieldTeam    = "team"    // of a view for a team
-	FieldUsual   = "usual"   // the list opens with it
-	FieldFilters = "filters" // each as lists take them: "field:value"
+	FieldDefault = "usual"   // the list opens with this view
+	FieldFilters = "filters" // each in the form "field:value"
 	FieldSearch  = "search"
-	FieldStand   = "stand"   // open, all, mine …: what the filters narrow further
-	FieldColumns = "columns" // their names, with spaces between
+	FieldScope   = "stand"   // the base selection that the filters narrow: open, all, mine and so on
+	FieldColumns = "columns" // column names, separated by spaces
 	FieldSort    = "sort"
 	FieldGroup   = "group"
 	FieldShown   = "shown" // ShownList, ShownBoard, ShownCalendar or ShownCards
 	FieldBy      = "by"    // the field of a board's columns, or a calendar's date
 )
 
-// Whom a view is for. A person's own belongs to whoever made it.
+// The audiences of a view. A personal view belongs to its creator.
 const (
 	ForPerson = "person"
 	ForTeam   = "team"
 	ForSite   = "site"
 )
 
-// How a view is drawn.
+// The layouts of a view.
 const (
 	ShownList     = "list"
 	ShownBoard    = "board"
@@ -41,7 +41,7 @@ const (
 	ShownCards    = "cards"
 )
 
-// Kinds gives the definition. A view lives in its site's space: what it filters by is that site's work.
+// Kinds returns the kind definition. A view is stored in its site's space, because it filters that site's records.
 func Kinds() []record.Kind {
 	text := func(name, label string) record.Definition {
 		return record.Definition{Name: name, Label: label, Rule: record.RuleRegister, Type: record.TypeText}
@@ -56,10 +56,10 @@ func Kinds() []record.Kind {
 			{Key: ForPerson, Label: "Me"}, {Key: ForTeam, Label: "A team"}, {Key: ForSite, Label: "The site"},
 		}},
 		{Name: FieldTeam, Label: "Team", Rule: record.RuleRegister, Type: record.TypeRef, Target: identity.Team, Facet: true},
-		{Name: FieldUsual, Label: "Opens first", Rule: record.RuleRegister, Type: record.TypeFlag},
+		{Name: FieldDefault, Label: "Opens first", Rule: record.RuleRegister, Type: record.TypeFlag},
 		{Name: FieldFilters, Label: "Filters", Rule: record.RuleSet, Type: record.TypeText},
 		text(FieldSearch, "Search"),
-		text(FieldStand, "View"),
+		text(FieldScope, "View"),
 		text(FieldColumns, "Columns"),
 		text(FieldSort, "Sorted by"),
 		text(FieldGroup, "Grouped by"),
@@ -70,18 +70,19 @@ func Kinds() []record.Kind {
 	}}}
 }
 
-// Own reports whether mutations touch nothing but views that are, and stay, their author's own. Everybody may have those.
+// TouchesOnlyPersonalViews reports whether the mutations affect only views that are, and remain, the author's personal ones. Everyone
+// may edit those.
 func Own(r record.Reader, author record.ID, mutations []record.Mutation) (bool, error) {
-	made := map[record.ID]bool{}
+	created := map[record.ID]bool{}
 	for i := range mutations {
 		m := &mutations[i]
 		if m.Op == record.OpCreate {
-			made[m.Record] = m.Kind == View
+			created[m.Record] = m.Kind == View
 		}
-		if m.Op.Redacts() || sharedBy(m) {
+		if m.Op.Redacts() || mayShareView(m) {
 			return false, nil
 		}
-		if made[m.Record] {
+		if created[m.Record] {
 			continue
 		}
 		state, err := r.Committed(m.Record)
@@ -92,7 +93,7 @@ func Own(r record.Reader, author record.ID, mutations []record.Mutation) (bool, 
 	return len(mutations) > 0, nil
 }
 
-// sharedBy reports whether a mutation makes a view one for others.
-func sharedBy(m *record.Mutation) bool {
-	return m.Field == FieldFor && m.Value.AsText() != ForPerson || len(m.With) > 0 // no honest program sets anything along with a view's field
+// mayShareView reports whether a mutation could make a view visible to others.
+func mayShareView(m *record.Mutation) bool {
+	return m.Field == FieldFor && m.Value.AsText() != ForPerson || len(m.With) > 0 // a genuine client never sets With on a view's field
 }

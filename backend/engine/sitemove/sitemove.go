@@ -7,21 +7,21 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Names of the fields that a move between sites leaves. The ticket that stays behind at the old site points to the new one with MovedTo, and with MovedAs as
-// soon as that one has a number; the new one names the old one in MovedFrom.
+// The fields of a move between sites. The ticket left at the old site points to the new one with FieldMovedTo, and with FieldMovedAs
+// once that has a number. The new ticket points back with FieldMovedFrom.
 const (
 	FieldMovedTo   = "moved_to"
 	FieldMovedAs   = "moved_as"
 	FieldMovedFrom = "moved_from"
 )
 
-// Names in the map of FieldMovedTo and FieldMovedFrom.
+// Keys in the values of FieldMovedTo and FieldMovedFrom.
 const (
 	itemSite   = "site"
 	itemRecord = "record"
 )
 
-// MovingFields are the definitions of the fields of a move.
+// Fields returns the definitions of the fields of a move.
 func MovingFields() []record.Definition {
 	return []record.Definition{
 		{Name: FieldMovedTo, Label: "Moved to", Rule: record.RuleRegister, Type: record.TypeEntry},
@@ -30,41 +30,41 @@ func MovingFields() []record.Definition {
 	}
 }
 
-// IsMoving reports whether a field belongs to a move.
+// IsMoveField reports whether a field is one of Fields.
 func IsMoving(field string) bool {
 	return field == FieldMovedTo || field == FieldMovedAs || field == FieldMovedFrom
 }
 
-// Toward gives the value of FieldMovedTo for a site.
+// MovedToValue returns the value of FieldMovedTo for a destination site.
 func Toward(site string) record.Value {
 	return record.Named(map[string]record.Value{itemSite: record.Text(site)})
 }
 
-// SiteIn gives the site that a value of FieldMovedTo or FieldMovedFrom names, or "".
+// SiteIn returns the site in a value of FieldMovedTo or FieldMovedFrom, or "".
 func SiteIn(value record.Value) string { return value.AsNamed()[itemSite].AsText() }
 
-// MovedTo gives the code of the site that a ticket was moved to; "" for one that is where it always was, or has arrived.
+// MovedTo returns the code of the site that a ticket was moved to, or "" if it was not moved away.
 func MovedTo(state *record.State) string { return SiteIn(state.Shown(FieldMovedTo)) }
 
-// From gives the value of FieldMovedFrom.
+// MovedFromValue returns the value of FieldMovedFrom that points to the old ticket.
 func From(old *record.State) record.Value {
 	return record.Named(map[string]record.Value{itemSite: record.Text(old.Space.Site()), itemRecord: record.Ref(old.ID)})
 }
 
-// MovedFrom gives the ticket that one came from, with its site; the zero id for one that was made here.
+// MovedFrom returns the id and site of the ticket that this one was moved from, or the zero id if it was created here.
 func MovedFrom(state *record.State) (old record.ID, site string) {
 	value := state.Shown(FieldMovedFrom)
 	return value.AsNamed()[itemRecord].AsRef(), SiteIn(value)
 }
 
-// landings bounds how many ids are tried for an arrival. More than one is tried only where somebody took the first on purpose.
-const landings = 8
+// idAttemptsMax bounds the ids tried for a moved ticket. More than one is needed only if someone took the first on purpose.
+const idAttemptsMax = 8
 
-// Landing gives the id of the ticket that another one becomes at its new site, and the ticket itself as soon as it is there. Both follow from the old one
-// alone, so whoever carries it over makes the same one. The id is zero when all that could be were taken by others.
+// Destination returns the id of a moved ticket at its new site, and its state if it has arrived. The id is derived from the old ticket
+// alone, so every device that carries out the move creates the same record. The id is zero if other records have taken all candidates.
 func Landing(r record.Reader, old *record.State) (record.ID, *record.State, error) {
 	name := []byte("moved to " + MovedTo(old) + " ")
-	for n := range byte(landings) {
+	for n := range byte(idAttemptsMax) {
 		id := uuid.NewSHA1(old.ID, append(name, n))
 		state, err := r.Committed(id)
 		if err != nil {

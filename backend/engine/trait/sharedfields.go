@@ -1,6 +1,6 @@
 package trait
 
-// Names of fields that no trait brings, but that mean the same in every kind that defines them. Approvals, workflows and search rely on
+// Names of fields that belong to no trait, but mean the same in every kind that defines them. Approvals, workflows and search rely on
 // these names without knowing the kind.
 const (
 	FieldCaller         = "caller"
@@ -14,7 +14,7 @@ const (
 	FieldDeputy         = "deputy" // of a service: who approves in its owner's place
 )
 
-// Names of the lists in which the SLA clocks of a Promised kind log what happened.
+// Names of the lists in which the SLA clocks of a kind with HasSLA log what happened.
 const (
 	FieldBreaches  = "breaches"
 	FieldReminders = "reminders"
@@ -24,7 +24,7 @@ const (
 // SLALogFields are written as time passes, not by people, so an edit to them does not count as the last change of a record.
 var SLALogFields = []string{FieldBreaches, FieldReminders, FieldTerms}
 
-// StandIn returns the field that satisfies a required field when that one is empty, or "".
+// SubstituteField returns the field that satisfies a required field when that one is empty, or "".
 func StandIn(field string) string {
 	if field == FieldCaller {
 		return FieldCallerName

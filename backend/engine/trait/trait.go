@@ -1,5 +1,5 @@
-// Package trait holds the groups of fields that kinds of records are composed of. A rule asks whether a kind has a trait, never which kind it is, so a new kind
-// has the rules of its traits from its first day.
+// Package trait defines the groups of fields that record kinds are composed of. A rule asks whether a kind has a trait, never which
+// kind it is, so a new kind gets the rules of its traits automatically.
 package trait
 
 import (
@@ -10,45 +10,46 @@ import (
 	"holdfast/backend/service/automation"
 )
 
-// The traits.
+// The traits. Their values are stored and must not change.
 const (
-	Numbered    record.Trait = "numbered"    // has a number that people say
+	Numbered    record.Trait = "numbered"    // has a human-readable number
 	Titled      record.Trait = "titled"      // has a title and a description
-	Staged      record.Trait = "staged"      // follows a life cycle, and notes when it entered which phase
-	Prioritised record.Trait = "prioritised" // has a priority that follows from impact and urgency
-	Staffed     record.Trait = "staffed"     // is worked on by a person of a team, and watched by others
-	Owned       record.Trait = "owned"       // has somebody who answers for it
-	Discussed   record.Trait = "discussed"   // holds replies, notes, work and files, and is watched
-	Dated       record.Trait = "dated"       // begins, ends, or is due
+	Staged      record.Trait = "staged"      // follows a workflow and logs when it entered each phase
+	Prioritised record.Trait = "prioritised" // has a priority derived from impact and urgency
+	Staffed     record.Trait = "staffed"     // has an assignee, a team and watchers
+	Owned       record.Trait = "owned"       // has an accountable owner
+	Discussed   record.Trait = "discussed"   // has replies, notes, a work log, attachments and watchers
+	Dated       record.Trait = "dated"       // has a start, an end and a due date
 	Tagged      record.Trait = "tagged"      // has tags
-	Linked      record.Trait = "linked"      // is linked with other records
-	Related     record.Trait = "related"     // hangs together with others: runs on them, needs them, is connected with them
-	Promised    record.Trait = "promised"    // is under service levels, whose broken promises are noted
-	Movable     record.Trait = "movable"     // can go to another site
-	Brought     record.Trait = "brought"     // may have come from another tool, whose number still finds it
-	Operating   record.Trait = "operating"   // tells the nodes what to do or whom to believe, and so is for those who publish configuration
-	Reviewed    record.Trait = "reviewed"    // has a day on which its owner is to look at it
-	Clerical    record.Trait = "clerical"    // is the program's own bookkeeping: people neither make it nor search for it
-	Approved    record.Trait = "approved"    // is decided on by the votes of several people, where its configuration asks for that
+	Linked      record.Trait = "linked"      // can be linked to other records
+	Related     record.Trait = "related"     // takes part in dependencies: runs on, depends on or is connected to others
+	Promised    record.Trait = "promised"    // has SLA targets, whose breaches are logged
+	Movable     record.Trait = "movable"     // can be moved to another site
+	Brought     record.Trait = "brought"     // may have been imported from another tool, and is still found by its number there
+	// controls what sync nodes do or whom they trust, so editing it needs the permission to publish configuration
+	Operating record.Trait = "operating"
+	Reviewed  record.Trait = "reviewed" // has a date on which its owner must review it
+	Clerical  record.Trait = "clerical" // is the program's own bookkeeping, which people neither create nor search for
+	Approved  record.Trait = "approved" // is approved by the votes of several people, if its configuration asks for that
 )
 
-// Names of the fields that traits bring.
+// Names of the fields that traits add.
 const (
 	FieldNumber         = record.FieldNumber
 	FieldTitle          = "title"
 	FieldDescription    = "description"
 	FieldStatus         = "status"
 	FieldHoldReason     = "hold_reason"
-	FieldHeldUntil      = "held_until" // when the record is taken up again by itself
+	FieldHeldUntil      = "held_until" // when the hold ends automatically
 	FieldCancelReason   = "cancel_reason"
-	FieldPhases         = "phases" // which phase of its life cycle the record entered when, for the clocks
+	FieldPhases         = "phases" // when the record entered each workflow phase, for the SLA clocks
 	FieldReopenCount    = "reopen_count"
 	FieldResolvedAt     = "resolved_at"
 	FieldClosedAt       = "closed_at"
 	FieldImpact         = "impact"
 	FieldUrgency        = "urgency"
 	FieldPriority       = "priority"
-	FieldPriorityReason = "priority_reason" // why the priority is another one than impact and urgency give; empty: it is theirs
+	FieldPriorityReason = "priority_reason" // why the derived priority was overridden; empty if it was not
 	FieldAssignee       = "assignee"
 	FieldTeam           = "team"
 	FieldWatchers       = "watchers"
@@ -56,32 +57,32 @@ const (
 	FieldOwner          = "owner"
 	FieldReplies        = "replies"
 	FieldNotes          = "notes"
-	FieldMentioned      = "mentioned" // who is to look at what was said, until they have
+	FieldMentioned      = "mentioned" // people who were mentioned in a comment and have not looked at it yet
 	FieldWork           = "work"
 	FieldStart          = "start"
 	FieldEnd            = "end"
 	FieldDueOn          = "due_on"
 	FieldTags           = "tags"
 	FieldSource         = "source"
-	FieldSourceNumber   = "source_number" // of the record in the tool that it was imported from
-	FieldForm           = "form"          // the form that was filled in, whose approvers are asked
-	FieldAnswers        = "answers"       // what was filled in, by question
-	FieldApprovals      = "approvals"     // the rounds in which people were asked; the leader's alone
+	FieldSourceNumber   = "source_number" // the record's number in the tool that it was imported from
+	FieldForm           = "form"          // the form that was filled in, which determines the approvers
+	FieldAnswers        = "answers"       // the form's answers, by question
+	FieldApprovals      = "approvals"     // the approval rounds; only the leader writes them
 	FieldVotes          = "votes"
-	FieldDeciders       = "deciders" // whose vote is still waited for, and who may give it for them
+	FieldDeciders       = "deciders" // the approvers who have not voted yet, and their deputies
 )
 
-// Names in the map of an entry.
+// Keys in the value of a list entry.
 const (
 	ItemText    = "text"
-	ItemQuoted  = "quoted"  // how many bytes at the end of the text are the signature and history of a mail
-	ItemOutside = "outside" // a flag: whoever said it does not work on tickets, so it answers nobody
-	ItemMailed  = "mailed"  // a flag: it came by mail, to all outside whom its author meant
-	ItemCalled  = "called"  // the person on call whom it wakes
+	ItemQuoted  = "quoted"  // how many bytes at the end of the text are an e-mail's signature and quoted history
+	ItemOutside = "outside" // flag: the author is not an agent, so the comment does not count as a response
+	ItemMailed  = "mailed"  // flag: it came by e-mail, so it has already reached its external recipients
+	ItemCalled  = "called"  // the on-call person whom it pages
 	ItemMinutes = "minutes"
 )
 
-func brings(trait record.Trait) []record.Definition {
+func fieldsOf(trait record.Trait) []record.Definition {
 	register, set, list := record.RuleRegister, record.RuleSet, record.RuleList
 	switch trait {
 	case Numbered:
@@ -117,7 +118,7 @@ func brings(trait record.Trait) []record.Definition {
 		return []record.Definition{
 			{Name: FieldAssignee, Label: "Assignee", Rule: register, Type: record.TypeRef, Target: "person", Claimable: true, Facet: true},
 			{Name: FieldTeam, Label: "Team", Rule: register, Type: record.TypeRef, Target: "team", Facet: true},
-			watchers(),
+			watchersField(),
 		}
 	case Owned:
 		return []record.Definition{{Name: FieldOwner, Label: "Owner", Rule: register, Type: record.TypeRef, Target: "person", Facet: true}}
@@ -131,7 +132,7 @@ func brings(trait record.Trait) []record.Definition {
 			{Name: FieldNotes, Label: "Notes", Rule: list, Type: record.TypeEntry, Searchable: true},
 			{Name: FieldWork, Label: "Work log", Rule: list, Type: record.TypeEntry},
 			attachment.Definition(),
-			watchers(),
+			watchersField(),
 			{Name: FieldMentioned, Label: "Mentioned", Rule: record.RuleSet, Type: record.TypeRef, Target: "person", Filter: true},
 		}
 	case Dated:
@@ -158,30 +159,31 @@ func brings(trait record.Trait) []record.Definition {
 			{Name: FieldDeciders, Label: "To be approved by", Rule: set, Type: record.TypeRef, Target: "person", Filter: true},
 		}
 	default:
-		return nil // the area that the trait comes from says what it brings
+		return nil // the area that defines the trait adds its fields
 	}
 }
 
-// watchers are those who follow the work on a record, or what is said of it.
-func watchers() record.Definition {
+// watchersField defines the people who follow a record's progress and comments.
+func watchersField() record.Definition {
 	return record.Definition{Name: FieldWatchers, Label: "Watchers", Rule: record.RuleSet, Type: record.TypeRef, Target: "person", Filter: true}
 }
 
-// Links gives the field of the trait Linked.
+// Links returns the field of the trait Linked.
 func Links() record.Definition {
 	return record.Definition{Name: record.FieldLinks, Label: "Links", Rule: record.RuleSet, Type: record.TypeLink, Filter: true}
 }
 
-// Compose gives a kind with the fields of its traits, in their order, followed by its own. One of its own takes the place of a trait's field of that name.
+// Compose returns the kind with the fields of the traits, in their order, followed by its own. One of its own fields replaces a trait's
+// field of the same name.
 func Compose(kind record.Kind, traits ...record.Trait) record.Kind {
 	own := kind.Fields
 	kind.Traits = append(slices.Clip(kind.Traits), traits...)
 	kind.Fields = nil
 	placed := map[string]bool{}
 	for _, trait := range traits {
-		for _, field := range brings(trait) {
+		for _, field := range fieldsOf(trait) {
 			if placed[field.Name] {
-				continue // another trait has brought it
+				continue // another trait has added it
 			}
 			if at := slices.IndexFunc(own, func(o record.Definition) bool { return o.Name == field.Name }); at >= 0 {
 				field = own[at]
@@ -198,7 +200,7 @@ func Compose(kind record.Kind, traits ...record.Trait) record.Kind {
 	return kind
 }
 
-// Extend gives a kind with further traits, whose fields stand behind those that it has: where people know its records by fields of its own.
+// Extend is like Compose, but puts the traits' fields after the kind's own, for kinds whose own fields matter most to people.
 func Extend(kind record.Kind, traits ...record.Trait) record.Kind {
 	extended := Compose(record.Kind{}, traits...)
 	kind.Traits = append(slices.Clip(kind.Traits), traits...)
@@ -206,7 +208,7 @@ func Extend(kind record.Kind, traits ...record.Trait) record.Kind {
 	return kind
 }
 
-// Judging gives a kind with further fields marked as what people approve or refuse with a record of it.
+// WithApprovedFields returns the kind with the named fields marked as part of what approvers approve or reject.
 func Judging(kind record.Kind, names ...string) record.Kind {
 	kind.Fields = slices.Clone(kind.Fields)
 	for i := range kind.Fields {

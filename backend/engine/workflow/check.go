@@ -7,27 +7,27 @@ import (
 	"holdfast/backend/core/finding"
 )
 
-// Check gives everything that is wrong with a life cycle: no or several initial states, names that are doubled or unknown, states that
-// no record can reach, and states from which no record can ever be closed.
+// Check returns every problem of a workflow: no or several initial states, duplicate or unknown keys, unreachable states, states from
+// which a record can never be closed, and invalid automatic closing.
 func Check(d Definition) []finding.Finding {
 	c := checkParts(d)
 	if len(c.findings) == 0 {
-		c.reachable()
-		c.closable()
+		c.checkReachable()
+		c.checkClosable()
 	}
 	if len(c.findings) == 0 {
-		c.closings()
+		c.checkAutoClosing()
 	}
 	return c.findings
 }
 
-// CheckParts is Check for a life cycle of which something could not be read: it looks at each state and step, not at the ways between them.
+// CheckParts is Check for a workflow that could only be partly read. It checks each state and transition, but not reachability.
 func CheckParts(d Definition) []finding.Finding { return checkParts(d).findings }
 
 func checkParts(d Definition) *checker {
 	c := &checker{definition: d, keys: make([]string, 0, len(d.States))}
-	c.states()
-	c.transitions()
+	c.checkStates()
+	c.checkTransitions()
 	return c
 }
 
@@ -41,7 +41,7 @@ func (c *checker) add(path string, allowed []string, format string, args ...any)
 	c.findings = append(c.findings, finding.Finding{Path: path, What: fmt.Sprintf(format, args...), Allowed: allowed})
 }
 
-func (c *checker) states() {
+func (c *checker) checkStates() {
 	initial := 0
 	for i, s := range c.definition.States {
 		path := fmt.Sprintf("states[%d]", i)
@@ -67,20 +67,20 @@ func (c *checker) states() {
 	}
 }
 
-// closesAfterDaysMax is ten years: more than that is a slip of the key.
+// closesAfterDaysMax is ten years; anything longer is a typing error.
 const closesAfterDaysMax = 3650
 
-// closings checks the states that close by themselves.
-func (c *checker) closings() {
+// checkAutoClosing checks the states that close automatically.
+func (c *checker) checkAutoClosing() {
 	for i, s := range c.definition.States {
 		if s.ClosesAfterDays != 0 {
-			c.closing(fmt.Sprintf("states[%d].closes_after_days", i), s)
+			c.checkAutoClosingState(fmt.Sprintf("states[%d].closes_after_days", i), s)
 		}
 	}
 }
 
-// closing checks one state that closes by itself: it has to be resolved, and there must be a way to close it.
-func (c *checker) closing(path string, s State) {
+// checkAutoClosingState requires the state to be in the resolved phase, with a valid delay and a transition to a closed state.
+func (c *checker) checkAutoClosingState(path string, s State) {
 	switch {
 	case s.Phase != Resolved:
 		c.add(path, nil, "Only a state of the phase %q closes by itself, and %q is none.", Resolved, s.Key)
@@ -100,7 +100,7 @@ func (c *checker) phase(key string) Phase {
 	return ""
 }
 
-func (c *checker) transitions() {
+func (c *checker) checkTransitions() {
 	seen := map[[2]string]bool{}
 	for i, t := range c.definition.Transitions {
 		path := fmt.Sprintf("transitions[%d]", i)
@@ -120,14 +120,14 @@ func (c *checker) transitions() {
 	}
 }
 
-func (c *checker) reachable() {
+func (c *checker) checkReachable() {
 	var starts []string
 	for _, s := range c.definition.States {
 		if s.Initial {
 			starts = append(starts, s.Key)
 		}
 	}
-	reached := c.follow(starts, func(t Transition) (from, to string) { return t.From, t.To })
+	reached := c.reachableFrom(starts, func(t Transition) (from, to string) { return t.From, t.To })
 	for i, s := range c.definition.States {
 		if !reached[s.Key] {
 			c.add(fmt.Sprintf("states[%d].key", i), nil, "No record can reach the state %q: no step leads there from the initial state.", s.Key)
@@ -135,14 +135,14 @@ func (c *checker) reachable() {
 	}
 }
 
-func (c *checker) closable() {
+func (c *checker) checkClosable() {
 	var ends []string
 	for _, s := range c.definition.States {
 		if s.Phase == Closed {
 			ends = append(ends, s.Key)
 		}
 	}
-	reaching := c.follow(ends, func(t Transition) (from, to string) { return t.To, t.From })
+	reaching := c.reachableFrom(ends, func(t Transition) (from, to string) { return t.To, t.From })
 	for i, s := range c.definition.States {
 		if !reaching[s.Key] {
 			c.add(fmt.Sprintf("states[%d].key", i), nil, "There is no way out of the state %q: no steps lead from it to a closed state.", s.Key)
@@ -150,8 +150,8 @@ func (c *checker) closable() {
 	}
 }
 
-// follow gives all states that steps, read in the direction that ends gives, lead to from starts.
-func (c *checker) follow(starts []string, ends func(Transition) (from, to string)) map[string]bool {
+// reachableFrom returns the states that can be reached from starts. ends chooses the direction in which transitions are followed.
+func (c *checker) reachableFrom(starts []string, ends func(Transition) (from, to string)) map[string]bool {
 	reached := map[string]bool{}
 	for _, key := range starts {
 		reached[key] = true

@@ -1,61 +1,62 @@
-// Package workflow answers which way a record may go through the states of its life cycle. A life cycle is a table; the machine
-// only looks things up. It is pure.
+// Package workflow validates workflow definitions and answers which transitions a record may take between its states. A workflow is a
+// table, and Machine only looks things up in it. The package does no I/O.
 package workflow
 
 import "slices"
 
-// Phase is what a state means to clocks and figures, whatever people call it.
+// Phase is the meaning of a state for SLA clocks and metrics, whatever its label.
 type Phase string
 
 // The phases.
 const (
-	Open     Phase = "open"     // somebody has to act; clocks run
-	Paused   Phase = "paused"   // waiting for somebody outside; clocks stand still
-	Resolved Phase = "resolved" // done, may still be taken up again; clocks stand still
-	Closed   Phase = "closed"   // over
+	Open     Phase = "open"     // someone has to act; SLA clocks run
+	Paused   Phase = "paused"   // waiting for an outside party; SLA clocks are stopped
+	Resolved Phase = "resolved" // done, but may be reopened; SLA clocks are stopped
+	Closed   Phase = "closed"   // finished
 )
 
-// Phases gives all phases, in the order of a record's life.
+// Phases returns all phases in their natural order.
 func Phases() []Phase { return []Phase{Open, Paused, Resolved, Closed} }
 
-// State is one state of a life cycle.
+// State is one state of a workflow.
 type State struct {
-	Key     string `yaml:"key"` // stable: records hold it
+	Key     string `yaml:"key"` // stored in records, so it must not change
 	Label   string `yaml:"label"`
 	Phase   Phase  `yaml:"phase"`
 	Initial bool   `yaml:"initial"` // new records start here; exactly one state does
-	// Required names the fields that a record needs in this state, by whatever way it comes in.
+	// Required lists the fields that a record needs in this state, whichever transition it arrives by.
 	Required []string `yaml:"required"`
-	// ClosesAfterDays is after how many days of 24 hours, from when it came in, a record of a resolved state is closed by itself; 0: never.
+	// ClosesAfterDays is the number of 24-hour days after which a record in this resolved state closes automatically. 0 means never.
 	ClosesAfterDays int `yaml:"closes_after_days"`
-	// TasksDone says which tasks of a record have to be done before it comes in: CompulsoryTasks, AllTasks, or "" for none.
+	// TasksDone says which of a record's tasks must be done before it enters the state: CompulsoryTasks, AllTasks, or "" for none.
 	TasksDone string `yaml:"tasks_done"`
 }
 
-// Which tasks of a record a state may wait for.
+// The values of State.TasksDone.
 const (
 	CompulsoryTasks = "compulsory"
 	AllTasks        = "all"
 )
 
-// Transition is one allowed step.
+// Transition is an allowed move from one state to another.
 type Transition struct {
 	From  string `yaml:"from"`
 	To    string `yaml:"to"`
-	Label string `yaml:"label"` // what the button says: "Resolve"
-	// Required names the fields that this step needs beside those of the state it leads to.
+	Label string `yaml:"label"` // the button text, such as "Resolve"
+	// Required lists the fields that the transition needs in addition to those of its target state.
 	Required []string `yaml:"required"`
-	// Roles lists who may take the step, any of them; empty for everybody who may edit the record.
+	// Roles lists the roles that may take the transition. If it is empty, anyone who may edit the record can.
 	Roles []string `yaml:"roles"`
-	// TakenOn names a field with a day: once it has begun, the step is taken by itself. TakenAfter is the same for a day that is over. Empty: people take it.
+	// TakenOn names a date field: the transition is taken automatically when that day begins. TakenAfter does the same when the day
+	// ends. If both are empty, only people take it.
 	TakenOn    string `yaml:"taken_on"`
 	TakenAfter string `yaml:"taken_after"`
-	// When says for which records the step is there: each field named holds one of the values. Empty: for all.
+	// When restricts the transition to records in which each named field has one of the listed values.
 	When map[string][]string `yaml:"when"`
 }
 
-// holds reports whether the step is there for a record, of which value gives what a field says.
-func (t *Transition) holds(value func(field string) string) bool {
+// appliesTo reports whether a record meets the When condition. value returns the record's value for a field.
+func (t *Transition) appliesTo(value func(field string) string) bool {
 	for field, values := range t.When {
 		if !slices.Contains(values, value(field)) {
 			return false
@@ -64,9 +65,9 @@ func (t *Transition) holds(value func(field string) string) bool {
 	return true
 }
 
-// Definition is a life cycle as people write it.
+// Definition is a workflow as it is written in the configuration.
 type Definition struct {
-	Kind        string       `yaml:"kind"` // the kind of record that it is for
+	Kind        string       `yaml:"kind"` // the kind of record that it applies to
 	States      []State      `yaml:"states"`
 	Transitions []Transition `yaml:"transitions"`
 }

@@ -10,30 +10,30 @@ import (
 	"holdfast/backend/core/finding"
 )
 
-// Codes of this package.
+// Error codes of this package.
 const (
-	NotAllowed   fault.Code = "transition_refused" // the life cycle has no such step
-	FieldMissing fault.Code = "field_missing"      // the step needs a field that is empty
-	RoleMissing  fault.Code = "role_missing"       // the step is for other roles
+	NotAllowed   fault.Code = "transition_refused" // the workflow has no such transition
+	FieldMissing fault.Code = "field_missing"      // the transition needs a field that is empty
+	RoleMissing  fault.Code = "role_missing"       // the transition is restricted to other roles
 )
 
-// Machine answers from a valid life cycle. It never changes, so it is safe for concurrent use.
+// Machine answers questions about a valid workflow. It is immutable and safe for concurrent use.
 type Machine struct {
-	kind    string
-	initial string
-	states  []State
-	byKey   map[string]State
-	steps   map[string][]Transition // by From, in the order of the definition
-	some    []Transition            // those that are there for some records only
-	made    sync.Map                // which of them hold, to the life cycle as it is then
+	kind        string
+	initial     string
+	states      []State
+	byKey       map[string]State
+	transitions map[string][]Transition // by From, in the order of the definition
+	conditional []Transition            // the transitions with a When condition
+	variants    sync.Map                // the machines that For has built, by which conditions are met
 }
 
-// New makes a machine. The error names everything that Check finds.
+// New returns the machine for a definition. The error lists everything that Check finds.
 func New(d Definition) (*Machine, error) {
 	if err := finding.Error(Check(d), "workflow.New", "The life cycle of "+d.Kind); err != nil {
 		return nil, err
 	}
-	m := &Machine{kind: d.Kind, states: slices.Clone(d.States), byKey: map[string]State{}, steps: map[string][]Transition{}}
+	m := &Machine{kind: d.Kind, states: slices.Clone(d.States), byKey: map[string]State{}, transitions: map[string][]Transition{}}
 	for _, s := range d.States {
 		m.byKey[s.Key] = s
 		if s.Initial {
@@ -41,49 +41,50 @@ func New(d Definition) (*Machine, error) {
 		}
 	}
 	for _, t := range d.Transitions {
-		m.steps[t.From] = append(m.steps[t.From], t)
+		m.transitions[t.From] = append(m.transitions[t.From], t)
 		if len(t.When) > 0 {
-			m.some = append(m.some, t)
+			m.conditional = append(m.conditional, t)
 		}
 	}
 	return m, nil
 }
 
-// For gives the life cycle as it is for one record, without the steps that are there for others. value gives what the record says in a field.
+// For returns the workflow for one record, without the transitions whose conditions it does not meet. value returns the record's value
+// for a field.
 func (m *Machine) For(value func(field string) string) *Machine {
-	if len(m.some) == 0 {
+	if len(m.conditional) == 0 {
 		return m
 	}
-	there := make([]byte, len(m.some))
-	gone := map[[2]string]bool{}
-	for i := range m.some {
-		if t := &m.some[i]; t.holds(value) {
-			there[i] = 1
+	met := make([]byte, len(m.conditional))
+	excluded := map[[2]string]bool{}
+	for i := range m.conditional {
+		if t := &m.conditional[i]; t.appliesTo(value) {
+			met[i] = 1
 		} else {
-			gone[[2]string{t.From, t.To}] = true
+			excluded[[2]string{t.From, t.To}] = true
 		}
 	}
-	if known, found := m.made.Load(string(there)); found {
+	if known, found := m.variants.Load(string(met)); found {
 		return known.(*Machine)
 	}
-	its := &Machine{kind: m.kind, initial: m.initial, states: m.states, byKey: m.byKey, steps: map[string][]Transition{}}
-	for from, steps := range m.steps {
-		its.steps[from] = slices.DeleteFunc(slices.Clone(steps), func(t Transition) bool { return gone[[2]string{t.From, t.To}] })
+	variant := &Machine{kind: m.kind, initial: m.initial, states: m.states, byKey: m.byKey, transitions: map[string][]Transition{}}
+	for from, steps := range m.transitions {
+		variant.transitions[from] = slices.DeleteFunc(slices.Clone(steps), func(t Transition) bool { return excluded[[2]string{t.From, t.To}] })
 	}
-	known, _ := m.made.LoadOrStore(string(there), its)
+	known, _ := m.variants.LoadOrStore(string(met), variant)
 	return known.(*Machine)
 }
 
-// Kind gives the kind of record that the life cycle is for.
+// Kind returns the kind of record that the workflow applies to.
 func (m *Machine) Kind() string { return m.kind }
 
-// Initial gives the state in which records start.
+// Initial returns the state in which records start.
 func (m *Machine) Initial() string { return m.initial }
 
-// States gives all states in the order of the definition.
+// States returns all states in the order of the definition.
 func (m *Machine) States() []State { return slices.Clone(m.states) }
 
-// Label gives what people call a state: the key itself when the life cycle does not know it.
+// Label returns a state's label, or the key itself if the state is unknown or has none.
 func (m *Machine) Label(key string) string {
 	if s, known := m.byKey[key]; known && s.Label != "" {
 		return s.Label
@@ -91,7 +92,8 @@ func (m *Machine) Label(key string) string {
 	return key
 }
 
-// Phase gives a state's phase. A state that the life cycle does not know, left over from an older one, counts as open, so that nobody forgets it.
+// Phase returns a state's phase. An unknown state, left over from an older workflow, counts as open so that the record is not
+// overlooked.
 func (m *Machine) Phase(key string) Phase {
 	if s, known := m.byKey[key]; known {
 		return s.Phase
@@ -99,11 +101,11 @@ func (m *Machine) Phase(key string) Phase {
 	return Open
 }
 
-// Next lists the steps from a state in the order of the definition. From a state that the life cycle does not know, left over from
-// an older one, every state can be reached, so that no record is stuck.
+// Next returns the transitions from a state in the order of the definition. From an unknown state, left over from an older workflow,
+// every state can be reached, so that no record is stuck.
 func (m *Machine) Next(from string) []Transition {
 	if _, known := m.byKey[from]; known {
-		return slices.Clone(m.steps[from])
+		return slices.Clone(m.transitions[from])
 	}
 	steps := make([]Transition, 0, len(m.states))
 	for _, s := range m.states {
@@ -112,27 +114,27 @@ func (m *Machine) Next(from string) []Transition {
 	return steps
 }
 
-// Allowed gives nil when the life cycle has a step between the states, or a NotAllowed fault that names the ways there are.
+// Allowed returns nil if the workflow has the transition, and otherwise a NotAllowed fault that lists the possible targets.
 func (m *Machine) Allowed(from, to string) error {
-	if _, found := m.step(from, to); found {
+	if _, found := m.findTransition(from, to); found {
 		return nil
 	}
 	steps := m.Next(from)
 	if len(steps) == 0 {
 		return fault.Newf(NotAllowed, "workflow.Allowed", "It is %s, which is final.", m.Label(from))
 	}
-	ways := make([]string, len(steps))
+	targets := make([]string, len(steps))
 	for i, t := range steps {
-		ways[i] = m.Label(t.To)
+		targets[i] = m.Label(t.To)
 	}
 	return fault.Newf(NotAllowed, "workflow.Allowed", "It is %s and cannot become %s from there; it can become %s.",
-		m.Label(from), m.Label(to), strings.Join(ways, ", "))
+		m.Label(from), m.Label(to), strings.Join(targets, ", "))
 }
 
-// Way gives the fewest steps that lead from a state to another one and that a person with the roles may take, in their order; nil where there are none. Closed
-// states are not passed through: what is closed is over.
+// ShortestPath returns the shortest sequence of transitions between two states that a person with the roles may take, or nil if there
+// is none. It never passes through a closed state.
 func (m *Machine) Way(from, to string, roles []string) []Transition {
-	came := map[string]Transition{from: {}}
+	reachedBy := map[string]Transition{from: {}}
 	for queue := []string{from}; len(queue) > 0; queue = queue[1:] {
 		at := queue[0]
 		if at == to {
@@ -142,29 +144,29 @@ func (m *Machine) Way(from, to string, roles []string) []Transition {
 			continue
 		}
 		for _, step := range m.Next(at) {
-			if _, seen := came[step.To]; !seen && m.MayTake(step.From, step.To, roles) == nil {
-				came[step.To] = step
+			if _, seen := reachedBy[step.To]; !seen && m.MayTake(step.From, step.To, roles) == nil {
+				reachedBy[step.To] = step
 				queue = append(queue, step.To)
 			}
 		}
 	}
-	var way []Transition
-	for at := to; at != from; at = came[at].From {
-		step, reached := came[at]
+	var path []Transition
+	for at := to; at != from; at = reachedBy[at].From {
+		step, reached := reachedBy[at]
 		if !reached {
 			return nil
 		}
-		way = append(way, step)
+		path = append(path, step)
 	}
-	slices.Reverse(way)
-	return way
+	slices.Reverse(path)
+	return path
 }
 
-// Required names the fields that a step needs, those of the state it leads to first, without doubles. An empty from asks what a record
-// needs that starts in to.
+// Required returns the fields that a transition needs, those of the target state first, without duplicates. An empty from asks what a
+// record needs to start in to.
 func (m *Machine) Required(from, to string) []string {
 	fields := slices.Clone(m.byKey[to].Required)
-	if t, found := m.step(from, to); found {
+	if t, found := m.findTransition(from, to); found {
 		for _, field := range t.Required {
 			if !slices.Contains(fields, field) {
 				fields = append(fields, field)
@@ -174,13 +176,14 @@ func (m *Machine) Required(from, to string) []string {
 	return fields
 }
 
-// Closing gives the state that a record of a state goes on to by itself, and after how long; false when it stays until somebody acts.
+// AutoClose returns the closed state that a record moves to automatically from a state, and the delay. ok is false if the state does
+// not close automatically.
 func (m *Machine) Closing(key string) (to string, after time.Duration, ok bool) {
 	days := m.byKey[key].ClosesAfterDays
 	if days <= 0 {
 		return "", 0, false
 	}
-	for _, t := range m.steps[key] {
+	for _, t := range m.transitions[key] {
 		if m.Phase(t.To) == Closed {
 			return t.To, time.Duration(days) * 24 * time.Hour, true
 		}
@@ -188,14 +191,14 @@ func (m *Machine) Closing(key string) (to string, after time.Duration, ok bool) 
 	return "", 0, false
 }
 
-// Missing gives the fields that the step needs and that are empty; filled reports whether a field has a value once the step is taken.
+// Missing returns the required fields that are empty. filled reports whether a field has a value after the transition.
 func (m *Machine) Missing(from, to string, filled func(field string) bool) []string {
 	return slices.DeleteFunc(m.Required(from, to), filled)
 }
 
-// MayTake gives nil when a person with the roles may take the step as far as the life cycle says, or a RoleMissing fault.
+// MayTake returns nil if the transition's role restriction, if any, admits one of the roles, and otherwise a RoleMissing fault.
 func (m *Machine) MayTake(from, to string, roles []string) error {
-	t, found := m.step(from, to)
+	t, found := m.findTransition(from, to)
 	if !found || len(t.Roles) == 0 {
 		return nil
 	}
@@ -207,16 +210,16 @@ func (m *Machine) MayTake(from, to string, roles []string) error {
 	return fault.Newf(RoleMissing, "workflow.MayTake", "%q is a step for %s.", m.labelOf(t), strings.Join(t.Roles, ", "))
 }
 
-// Judges reports whether a step is a decision on what the record says: one that only certain roles may take.
+// IsDecision reports whether a transition approves or rejects the record's content, that is, whether it is restricted to certain roles.
 func (m *Machine) Judges(from, to string) bool {
-	t, found := m.step(from, to)
+	t, found := m.findTransition(from, to)
 	return found && len(t.Roles) > 0
 }
 
-// Decision gives the steps by which people decide on a record in a state: the one with which work goes on, and the one that refuses, whose To is empty where
-// there is none. What is refused does not go on, or begins anew. False: nothing is decided there.
+// Decision returns the role-restricted transitions that approve and reject a record in a state. A rejection leaves the open phase or
+// returns to the initial state; no.To is empty if there is none. asks is false if the state has no approving transition.
 func (m *Machine) Decision(key string) (yes, no Transition, asks bool) {
-	for _, t := range m.steps[key] {
+	for _, t := range m.transitions[key] {
 		refuses := m.Phase(t.To) != Open || t.To == m.initial
 		switch {
 		case len(t.Roles) == 0:
@@ -229,13 +232,13 @@ func (m *Machine) Decision(key string) (yes, no Transition, asks bool) {
 	return yes, no, yes.To != ""
 }
 
-// JudgedFrom gives the state in which a decision was asked for that led to a state where work goes on; false when none leads there.
+// ApprovalStateBefore returns the state from which an approval leads to the given open state. ok is false if there is none.
 func (m *Machine) JudgedFrom(key string) (from string, ok bool) {
 	if m.Phase(key) != Open || key == m.initial {
 		return "", false
 	}
 	for _, s := range m.states {
-		for _, t := range m.steps[s.Key] {
+		for _, t := range m.transitions[s.Key] {
 			if t.To == key && len(t.Roles) > 0 {
 				return s.Key, true
 			}
@@ -244,7 +247,7 @@ func (m *Machine) JudgedFrom(key string) (from string, ok bool) {
 	return "", false
 }
 
-// Granted reports whether a record in a state has come past the decision of those who are asked; where a life cycle asks nobody, every record has.
+// IsPastApproval reports whether a record in the state has been approved. In a workflow without approvals it is true for every state.
 func (m *Machine) Granted(key string) bool {
 	asked := false
 	for _, s := range m.states {
@@ -262,7 +265,7 @@ func (m *Machine) Granted(key string) bool {
 	return !asked
 }
 
-// Check asks everything at once: the step, the roles and the fields. It gives the first fault.
+// Check validates the transition, the roles and the required fields, and returns the first fault.
 func (m *Machine) Check(from, to string, roles []string, filled func(field string) bool) error {
 	if err := m.Allowed(from, to); err != nil {
 		return err
@@ -276,8 +279,9 @@ func (m *Machine) Check(from, to string, roles []string, filled func(field strin
 	return nil
 }
 
-func (m *Machine) step(from, to string) (Transition, bool) {
-	for _, t := range m.steps[from] {
+// findTransition returns the transition between two states. Any known state can be reached from an unknown one.
+func (m *Machine) findTransition(from, to string) (Transition, bool) {
+	for _, t := range m.transitions[from] {
 		if t.To == to {
 			return t, true
 		}

@@ -174,7 +174,7 @@ func TestFindings(t *testing.T) {
 	}
 }
 
-// In a machine that passed the check, every state is reached from the initial one and leads to a closed one by allowed steps only.
+// In a valid workflow, every state is reachable from the initial one and leads to a closed one.
 func TestEveryValidMachineLeadsFromTheStartToAnEnd(t *testing.T) {
 	keys := []string{"a", "b", "c", "d", "e"}
 	rapid.Check(t, func(t *rapid.T) {

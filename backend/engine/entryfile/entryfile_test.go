@@ -38,7 +38,7 @@ func (h *history) attach(name string) record.ID {
 	return h.add(attachment.Field, (&attachment.File{Name: name, Media: attachment.Anything}).Value())
 }
 
-func (h *history) say(field, text string, list record.Value) record.ID {
+func (h *history) comment(field, text string, list record.Value) record.ID {
 	return h.add(field, record.Named(map[string]record.Value{trait.ItemText: record.Text(text), ItemFiles: list}))
 }
 
@@ -58,23 +58,23 @@ func TestAReplyWithoutAListTakesTheNewestFileThatItNames(t *testing.T) {
 	h.nextEdit().attach("log.txt")
 	newest := h.nextEdit().attach("log.txt")
 	h.nextEdit().attach("og.txt")
-	h.expect(t, h.nextEdit().say(trait.FieldReplies, "See log.txt.", nil), newest)
-	h.expect(t, h.nextEdit().say(trait.FieldReplies, "See log.txt.", List(nil)))
+	h.expect(t, h.nextEdit().comment(trait.FieldReplies, "See log.txt.", nil), newest)
+	h.expect(t, h.nextEdit().comment(trait.FieldReplies, "See log.txt.", List(nil)))
 }
 
 func TestAFileThatCameWithANoteStaysInternal(t *testing.T) {
 	h := newHistory()
 	file := h.nextEdit().attach("salary.pdf")
-	h.expect(t, h.say(trait.FieldNotes, "From HR", nil), file)
-	h.expect(t, h.nextEdit().say(trait.FieldReplies, "See salary.pdf", nil))
-	h.expect(t, h.nextEdit().say(trait.FieldReplies, "Here", List([]record.ID{file})))
+	h.expect(t, h.comment(trait.FieldNotes, "From HR", nil), file)
+	h.expect(t, h.nextEdit().comment(trait.FieldReplies, "See salary.pdf", nil))
+	h.expect(t, h.nextEdit().comment(trait.FieldReplies, "Here", List([]record.ID{file})))
 }
 
 func TestALaterNoteDoesNotHideAFileThatWasSent(t *testing.T) {
 	h := newHistory()
 	file := h.nextEdit().attach("guide.pdf")
-	reply := h.nextEdit().say(trait.FieldReplies, "Here", List([]record.ID{file}))
-	h.nextEdit().say(trait.FieldNotes, "I sent this", List([]record.ID{file}))
+	reply := h.nextEdit().comment(trait.FieldReplies, "Here", List([]record.ID{file}))
+	h.nextEdit().comment(trait.FieldNotes, "I sent this", List([]record.ID{file}))
 	h.expect(t, reply, file)
 }
 
@@ -85,6 +85,6 @@ func TestAfterAMoveOnlyListedFilesArePublic(t *testing.T) {
 	listedFile := h.attach("guide.pdf")
 	h.attach("internal.pdf")
 	h.expect(t, h.ID)
-	h.expect(t, h.say(trait.FieldReplies, "See internal.pdf", nil))
-	h.expect(t, h.say(trait.FieldReplies, "Here", List([]record.ID{listedFile})), listedFile)
+	h.expect(t, h.comment(trait.FieldReplies, "See internal.pdf", nil))
+	h.expect(t, h.comment(trait.FieldReplies, "Here", List([]record.ID{listedFile})), listedFile)
 }

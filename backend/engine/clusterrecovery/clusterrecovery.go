@@ -1,4 +1,5 @@
-// Package clusterrecovery defines what a cluster keeps of itself so that it can be begun anew when most of it is lost.
+// Package clusterrecovery defines the record that holds what is needed to rebuild a Raft cluster after most of its nodes are lost: its
+// encrypted authority, the backup recipient and how far backups reach.
 package clusterrecovery
 
 import (
@@ -10,58 +11,59 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Cluster is the kind of the one record that says how the cluster is recovered.
+// Cluster is the kind of the single recovery record.
 const Cluster = "cluster"
 
 // Names of the fields.
 const (
 	FieldTitle     = "title"
 	FieldAuthority = "authority" // the cluster's authority, encrypted to the recovery key, in base64
-	FieldCovered   = "covered"   // how far proven backups go: a Coverage as JSON each. A set, as two nodes may back up at once
-	FieldRecipient = "recipient" // what backups are encrypted to, for whoever has the recovery key, in base64
+	// how far verified backups reach, each a Coverage as JSON; a set, because two nodes may back up at once
+	FieldCovered   = "covered"
+	FieldRecipient = "recipient" // the public key that backups are encrypted to, in base64; the recovery key decrypts them
 )
 
 // ClusterID is the id of that record, the same in every cluster.
 var ClusterID = uuid.NewSHA1(uuid.NameSpaceURL, []byte("holdfast:cluster"))
 
-// Coverage says how far a proven backup holds a space.
+// Coverage is the last commit of a space that a verified backup contains.
 type Coverage struct {
 	Space      record.Space `json:"space"`
 	Generation uint64       `json:"generation,string"`
 	Commit     uint64       `json:"commit,string"`
 }
 
-// Covered gives how far the backups that FieldCovered holds go, by space. What cannot be read covers nothing.
+// Covered returns the furthest backup coverage of each space. Unreadable entries are ignored.
 func Covered(cluster *record.State) map[record.Space]Coverage {
 	covered := map[record.Space]Coverage{}
 	if cluster == nil {
 		return covered
 	}
 	for _, element := range cluster.Fields[FieldCovered].Elements {
-		if one, err := ReadCoverage(element.Value); err == nil && one.Further(covered[one.Space]) {
-			covered[one.Space] = one
+		if coverage, err := ReadCoverage(element.Value); err == nil && coverage.Further(covered[coverage.Space]) {
+			covered[coverage.Space] = coverage
 		}
 	}
 	return covered
 }
 
-// ReadCoverage reads what Value wrote.
+// ReadCoverage decodes what Value encoded.
 func ReadCoverage(v record.Value) (c Coverage, err error) {
 	return c, json.Unmarshal([]byte(v.AsText()), &c)
 }
 
-// Value gives the coverage as an element of FieldCovered.
+// Value encodes the coverage as an element of FieldCovered.
 func (c Coverage) Value() (record.Value, error) {
 	raw, err := json.Marshal(c)
 	return record.Text(string(raw)), err
 }
 
-// Further reports whether it goes beyond another coverage of the space.
+// After reports whether c reaches further than another coverage of the same space.
 func (c Coverage) Further(than Coverage) bool {
 	return cmp.Or(cmp.Compare(c.Generation, than.Generation), cmp.Compare(c.Commit, than.Commit)) > 0
 }
 
-// Kinds gives the definitions of this area.
+// Kinds returns the kind definition of the recovery record.
 func Kinds() []record.Kind {
 	return []record.Kind{{
 		Name: Cluster, Label: "Cluster", Shared: true, Title: FieldTitle,

@@ -6,7 +6,8 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Said gives the words of a reply or note, and what a mail had below them. Both are one text, so that they are removed for good together.
+// SplitComment returns the text of a reply or note, and the quoted part that an e-mail had below it. Both are stored as one text, so
+// that they are erased together.
 func Said(entry record.Value) (text, quoted string) {
 	named := entry.AsNamed()
 	text, below := named[ItemText].AsText(), int(named[ItemQuoted].AsInteger())

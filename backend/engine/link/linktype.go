@@ -1,4 +1,4 @@
-// Package link says what records can be to each other, in both directions.
+// Package link defines the types of link between records, such as "is caused by", each with its inverse.
 package link
 
 import (
@@ -7,7 +7,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// The keys of meanings that rules refer to. Records hold keys, so these are only ever added.
+// The keys of the link types. Records store them, so they can be added to but never changed.
 const (
 	RelatesTo    = "relates_to"
 	CausedBy     = "caused_by"
@@ -29,42 +29,42 @@ const (
 	ConnectedTo  = "connected_to"
 	BackedUpBy   = "backed_up_by"
 	BacksUp      = "backs_up"
-	Covers       = "covers" // a contract
+	Covers       = "covers" // said of a contract
 	CoveredBy    = "covered_by"
-	Renews       = "renews" // a contract that takes the place of another
+	Renews       = "renews" // said of a contract that replaces another
 	RenewedBy    = "renewed_by"
 	Affects      = "affects"
 	AffectedBy   = "affected_by"
 )
 
-// Meaning is what another record is to one.
+// Type is a type of link from one record to another.
 type Meaning struct {
 	Key     string
 	Label   string // completes "this record …": "is caused by"
-	Inverse string // the key of what this record is to the other one
-	// Relation says that it tells how assets and services hang together, and is for these only.
+	Inverse string // the key of the same link as seen from the other record
+	// Relation marks a dependency between assets or services, which only they can have.
 	Relation bool
 }
 
-// Usual gives what a record of one kind mostly is to one of the other, by the definition of either.
+// DefaultType returns the key of the usual link from one kind to another, as either kind defines it, or else RelatesTo.
 func Usual(one, other *record.Kind) string {
-	if as, said := one.LinkedAs[other.Name]; said {
+	if as, defined := one.LinkedAs[other.Name]; defined {
 		return as
 	}
-	if as, said := other.LinkedAs[one.Name]; said {
-		meaning, _ := Of(as)
-		return meaning.Inverse
+	if as, defined := other.LinkedAs[one.Name]; defined {
+		linkType, _ := Of(as)
+		return linkType.Inverse
 	}
 	return RelatesTo
 }
 
-// Counted counts the records of a kind that one is linked with by a meaning.
+// Counted defines a count of the records of a kind that are linked with the given type.
 func Counted(name, label, as, kind string) record.Counted {
-	meaning, _ := Of(as)
-	return record.Counted{Name: name, Label: label, As: as, From: meaning.Inverse, Kind: kind}
+	linkType, _ := Of(as)
+	return record.Counted{Name: name, Label: label, As: as, From: linkType.Inverse, Kind: kind}
 }
 
-var meanings = []Meaning{
+var types = []Meaning{
 	{Key: RelatesTo, Label: "relates to", Inverse: RelatesTo},
 	{Key: CausedBy, Label: "is caused by", Inverse: Causes},
 	{Key: Causes, Label: "causes", Inverse: CausedBy},
@@ -93,25 +93,25 @@ var meanings = []Meaning{
 	{Key: BacksUp, Label: "backs up", Inverse: BackedUpBy, Relation: true},
 }
 
-// Meanings lists what people can choose, in display order.
-func Meanings() []Meaning { return slices.Clone(meanings) }
+// Types returns all link types in display order.
+func Meanings() []Meaning { return slices.Clone(types) }
 
-// Relations names the meanings that tell how assets and services hang together.
+// Relations returns the keys of the link types that are dependencies between assets and services.
 func Relations() []string {
 	var keys []string
-	for _, meaning := range meanings {
-		if meaning.Relation {
-			keys = append(keys, meaning.Key)
+	for _, linkType := range types {
+		if linkType.Relation {
+			keys = append(keys, linkType.Key)
 		}
 	}
 	return keys
 }
 
-// Of gives the meaning of a key. One that this version does not know stands for itself in both directions.
+// Of returns the link type for a key, and whether it is known. An unknown key is its own label and inverse.
 func Of(key string) (Meaning, bool) {
-	for _, meaning := range meanings {
-		if meaning.Key == key {
-			return meaning, true
+	for _, linkType := range types {
+		if linkType.Key == key {
+			return linkType, true
 		}
 	}
 	return Meaning{Key: key, Label: key, Inverse: key}, false

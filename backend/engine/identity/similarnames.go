@@ -8,15 +8,16 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// Alike reports whether two names may be one person's: the same but for accents, capitals, the order of their words, or a small slip.
+// SimilarNames reports whether two names may belong to one person: they differ only in accents, letter case, word order or a small
+// typing error.
 func Alike(a, b string) bool {
-	for _, spelt := range []func(string) string{plain, digraphs} {
-		for _, other := range []func(string) string{plain, digraphs} {
+	for _, spelt := range []func(string) string{normaliseName, normaliseWithDigraphs} {
+		for _, other := range []func(string) string{normaliseName, normaliseWithDigraphs} {
 			x, y := []rune(spelt(a)), []rune(other(b))
-			if !slices.Equal(marks(string(x)), marks(string(y))) {
+			if !slices.Equal(exactWords(string(x)), exactWords(string(y))) {
 				continue
 			}
-			if len(x) > 0 && len(y) > 0 && slips(x, y) <= slipsIn(min(len(x), len(y))) {
+			if len(x) > 0 && len(y) > 0 && editDistance(x, y) <= allowedTypos(min(len(x), len(y))) {
 				return true
 			}
 		}
@@ -24,13 +25,13 @@ func Alike(a, b string) bool {
 	return false
 }
 
-// marks gives the words of a name that tell people apart by one letter: initials and numbers.
-func marks(name string) []string {
+// exactWords returns the words of a name in which a single character distinguishes people: initials and numbers.
+func exactWords(name string) []string {
 	return slices.DeleteFunc(strings.Fields(name), func(word string) bool { return len(word) > 2 && !strings.ContainsAny(word, "0123456789") })
 }
 
-// slipsIn gives how many slips a name of so many letters may have: short names that differ are two people's.
-func slipsIn(letters int) int {
+// allowedTypos returns the edit distance tolerated in a name of this length. Short names that differ belong to different people.
+func allowedTypos(letters int) int {
 	switch {
 	case letters < 6:
 		return 0
@@ -40,14 +41,14 @@ func slipsIn(letters int) int {
 	return 2
 }
 
-// plain gives a name's words in small letters without accents, in the order of the alphabet.
-func plain(name string) string {
+// normaliseName returns a name's words in lower case, without accents and sorted.
+func normaliseName(name string) string {
 	var letters strings.Builder
 	for _, r := range norm.NFKD.String(strings.ToLower(name)) {
 		switch {
 		case unicode.Is(unicode.Mn, r):
 		case unicode.IsLetter(r) || unicode.IsDigit(r):
-			letters.WriteString(unaccented(r))
+			letters.WriteString(transliterate(r))
 		default:
 			letters.WriteByte(' ')
 		}
@@ -57,8 +58,8 @@ func plain(name string) string {
 	return strings.Join(words, " ")
 }
 
-// unaccented gives what is typed for letters that do not come apart into a plain one and an accent.
-func unaccented(r rune) string {
+// transliterate returns the ASCII form of letters that do not decompose into a base letter and an accent.
+func transliterate(r rune) string {
 	switch r {
 	case 'ß':
 		return "ss"
@@ -78,14 +79,14 @@ func unaccented(r rune) string {
 	return string(r)
 }
 
-// digraphs is plain for those who write ä as ae.
-func digraphs(name string) string {
+// normaliseWithDigraphs is normaliseName for people who write ä as ae.
+func normaliseWithDigraphs(name string) string {
 	name = norm.NFC.String(strings.ToLower(name))
-	return plain(strings.NewReplacer("ä", "ae", "ö", "oe", "ü", "ue", "å", "aa", "ø", "oe").Replace(name))
+	return normaliseName(strings.NewReplacer("ä", "ae", "ö", "oe", "ü", "ue", "å", "aa", "ø", "oe").Replace(name))
 }
 
-// slips counts the letters that are missing, too many, wrong, or swapped with the next one.
-func slips(a, b []rune) int {
+// editDistance counts the insertions, deletions, substitutions and swaps of adjacent letters between two names.
+func editDistance(a, b []rune) int {
 	before, last, row := make([]int, len(b)+1), make([]int, len(b)+1), make([]int, len(b)+1)
 	for j := range last {
 		last[j] = j

@@ -29,8 +29,8 @@ func List(files []record.ID) record.Value {
 	return record.Text(cmp.Or(strings.Join(uuid.UUIDs(files).Strings(), " "), noFiles))
 }
 
-// listed returns the ids that an entry lists. Entries of older releases, mails and most scripts have no list.
-func listed(entry record.Value) (ids []string, hasList bool) {
+// listedIDs returns the file ids that an entry lists. Entries from older releases, e-mails and most scripts have no list.
+func listedIDs(entry record.Value) (ids []string, hasList bool) {
 	list := entry.AsNamed()[ItemFiles].AsText()
 	return slices.DeleteFunc(strings.Fields(list), func(id string) bool { return id == noFiles }), list != ""
 }
@@ -64,7 +64,7 @@ func Of(state *record.State) *Index {
 		}
 	}
 	for _, e := range entriesOf(state) {
-		ids, hasList := listed(e.Value)
+		ids, hasList := listedIDs(e.Value)
 		text, _ := trait.Said(e.Value)
 		var named []record.ID
 		if !hasList {
@@ -73,7 +73,7 @@ func Of(state *record.State) *Index {
 		for _, f := range x.files {
 			shown := !hasList && f.Origin.Author == e.Author && strings.Contains(text, attachment.Path(state.ID, f.ID))
 			switch isNamed := slices.Contains(named, f.ID); {
-			case slices.Contains(ids, f.ID.String()), shown, e.brought(&f, state), isNamed && !e.note && e.On == 0:
+			case slices.Contains(ids, f.ID.String()), shown, e.arrivedWith(&f, state), isNamed && !e.note && e.On == 0:
 				x.assign(e.ID, f, e.note)
 			case isNamed && e.note:
 				x.namedInNote[f.ID] = true
@@ -83,15 +83,15 @@ func Of(state *record.State) *Index {
 	return x
 }
 
-// entriesOf returns the notes, and the replies that were not taken back, oldest first.
+// entriesOf returns the notes, and the replies that were not retracted, oldest first.
 func entriesOf(state *record.State) (entries []entry) {
 	for _, item := range state.Fields[trait.FieldNotes].Items {
 		entries = append(entries, entry{item, true})
 	}
 	replies := state.Fields[trait.FieldReplies].Items
-	takenBack := trait.TakenBack(replies)
+	retracted := trait.TakenBack(replies)
 	for _, item := range replies {
-		if _, void := takenBack[item.ID]; !void {
+		if _, void := retracted[item.ID]; !void {
 			entries = append(entries, entry{item, false})
 		}
 	}
@@ -99,8 +99,8 @@ func entriesOf(state *record.State) (entries []entry) {
 	return entries
 }
 
-// brought reports whether a file arrived together with the entry, as the files of a mail do.
-func (e *entry) brought(f *attachment.File, state *record.State) bool {
+// arrivedWith reports whether a file arrived together with the entry, as the attachments of an e-mail do.
+func (e *entry) arrivedWith(f *attachment.File, state *record.State) bool {
 	if f.Origin.Edit != e.Edit || f.Origin.Author != e.Author {
 		return false
 	}
@@ -164,7 +164,7 @@ func Validate(state *record.State, m *record.Mutation) error {
 	if m.Field != trait.FieldReplies && m.Field != trait.FieldNotes {
 		return nil
 	}
-	ids, _ := listed(m.Value)
+	ids, _ := listedIDs(m.Value)
 	if len(ids) == 0 {
 		return nil
 	}

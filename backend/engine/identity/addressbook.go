@@ -8,14 +8,14 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// How a person is known to other systems, and how they want to be told of things.
+// Fields for a person's identity in other systems and their notification preferences.
 const (
 	FieldLanguage    = "language"
 	FieldOtherEmails = "other_emails"
-	FieldBounced     = "email_bounced" // no mail goes there for as long as this is the address
+	FieldBounced     = "email_bounced" // no e-mail is sent while this equals the person's address
 	FieldDepartment  = "department"
 	FieldSuperior    = "superior"
-	FieldDirectoryID = "directory_id" // the directory, and the id that never changes there
+	FieldDirectoryID = "directory_id" // the directory, and the person's permanent id in it
 	FieldSignInID    = "sign_in_id"   // issuer and subject at an identity provider
 	FieldWishes      = "notice_wishes"
 )
@@ -23,10 +23,10 @@ const (
 // German is the key of the second language; any other means English.
 const German = "de"
 
-// LanguageField gives the field that says in which language somebody is written to.
-func LanguageField() record.Definition { return reachFields()[0] }
+// LanguageField returns the field for the language in which a person receives messages.
+func LanguageField() record.Definition { return contactFields()[0] }
 
-func reachFields() []record.Definition {
+func contactFields() []record.Definition {
 	return []record.Definition{
 		{Name: FieldLanguage, Label: "Language", Rule: record.RuleRegister, Type: record.TypeChoice, Choices: []record.Choice{
 			{Key: "en", Label: "English"},
@@ -42,7 +42,7 @@ func reachFields() []record.Definition {
 	}
 }
 
-// Address gives where mail for a person goes; "": nowhere.
+// Address returns the address to send a person's e-mail to, or "" if they are inactive, have none, or it bounced.
 func Address(person *record.State) string {
 	if person == nil || !Works(person) || strings.EqualFold(person.Text(FieldEmail), person.Text(FieldBounced)) {
 		return ""
@@ -50,20 +50,20 @@ func Address(person *record.State) string {
 	return person.Text(FieldEmail)
 }
 
-// OtherEmails gives a person's further addresses. They are one text, since a set cannot be removed for good.
+// OtherEmails returns a person's additional addresses. They are stored as one text, because a set cannot be erased.
 func OtherEmails(person *record.State) []string {
 	return strings.Fields(strings.NewReplacer(",", " ", ";", " ").Replace(person.Text(FieldOtherEmails)))
 }
 
-// IDByAddress gives the id of somebody who is known by an address alone, the same on every node.
+// IDByAddress derives the id of a person known only by an address. It is the same on every node.
 func IDByAddress(address string) record.ID {
 	return uuid.NewSHA1(uuid.NameSpaceURL, []byte("mailto:"+strings.ToLower(address)))
 }
 
-// Book finds people by their addresses and by their ids elsewhere.
+// AddressBook finds people by e-mail address, directory id or single sign-on id.
 type Book map[string]*record.State
 
-// NewBook takes people, oldest first. Of two with one address, the first who still works has it.
+// NewAddressBook indexes people, who must be given oldest first. If two share an address, the first active one gets it.
 func NewBook(all []*record.State) Book {
 	book := Book{}
 	for _, person := range all {
@@ -84,7 +84,7 @@ func (b Book) add(key string, person *record.State) {
 	}
 }
 
-// At gives who has an address; nil: nobody.
+// ByAddress returns the person with an e-mail address, or nil.
 func (b Book) At(address string) *record.State {
 	return b["mailto:"+strings.ToLower(strings.TrimSpace(address))]
 }
