@@ -11,12 +11,17 @@ import (
 	"holdfast/backend/format/tabular"
 )
 
+// kindDetector works out which kind of record a table lists when its mapping does not say, or may be for another kind.
+type kindDetector struct{ *Table }
+
+func (t *Table) kindDetector() kindDetector { return kindDetector{t} }
+
 // peekRows is how many rows are read to detect the kind.
 const peekRows = 50
 
 // detect sets the mapping's kind, or asks for it, and reopens the file. A list exported by Holdfast is recognised by its numbers, a
 // kind column, its sheet name or the names of existing records. Headings alone are not enough, because every kind has a title.
-func (t *Table) detect(from io.ReadSeeker) error {
+func (t kindDetector) detect(from io.ReadSeeker) error {
 	var rows []tabular.Row
 	for len(rows) < peekRows {
 		row, err := t.rows.Next()
@@ -54,7 +59,7 @@ func (t *Table) detect(from io.ReadSeeker) error {
 }
 
 // kindByNumbers returns the kind that the first row's number indicates: PRB-LYO-00042 is a problem.
-func (t *Table) kindByNumbers(rows []tabular.Row) string {
+func (t kindDetector) kindByNumbers(rows []tabular.Row) string {
 	for i, heading := range t.Headings {
 		if vocabulary.Plain(heading) != record.FieldNumber && !slices.Contains(vocabulary.Headings("", heading), record.FieldNumber) {
 			continue
@@ -76,7 +81,7 @@ func isHoldfastNumber(kind *record.Kind, number string) bool {
 
 // kindByColumn returns the kind that a column names in every row, as exports without numbers do. All other columns must fit that kind
 // too, because other tools write "service" for a request.
-func (t *Table) kindByColumn(rows []tabular.Row) string {
+func (t kindDetector) kindByColumn(rows []tabular.Row) string {
 	for i, heading := range t.Headings {
 		if !slices.Contains(vocabulary.Headings("incident", heading), vocabulary.TicketKind) {
 			continue
@@ -91,7 +96,7 @@ func (t *Table) kindByColumn(rows []tabular.Row) string {
 }
 
 // kindBySheet returns the kind that the sheet is named after, if all columns fit that kind.
-func (t *Table) kindBySheet([]tabular.Row) string {
+func (t kindDetector) kindBySheet([]tabular.Row) string {
 	if kind, known := t.kinds.Kind(t.kindByLabel(t.rows.Sheet)); known && t.allColumnsFit(kind) {
 		return kind.Name
 	}
@@ -99,7 +104,7 @@ func (t *Table) kindBySheet([]tabular.Row) string {
 }
 
 // kindByLabel returns the kind with the given name, English label or German label, or "".
-func (t *Table) kindByLabel(word string) string {
+func (t kindDetector) kindByLabel(word string) string {
 	word = strings.TrimSpace(word)
 	for _, kind := range t.kinds {
 		if word == kind.Name || word == kind.Label || word != "" && word == vocabulary.GermanKind(kind.Name) {
@@ -110,7 +115,7 @@ func (t *Table) kindByLabel(word string) string {
 }
 
 // allColumnsFit reports whether the table has the kind's title and only columns that an exported list of the kind can have.
-func (t *Table) allColumnsFit(kind *record.Kind) bool {
+func (t kindDetector) allColumnsFit(kind *record.Kind) bool {
 	titled := false
 	for _, heading := range t.Headings {
 		name := fieldForHeading(kind, heading, "")
@@ -131,7 +136,7 @@ func isFieldOf(kind *record.Kind, heading string) bool {
 }
 
 // kindByNames returns the kind whose existing records most rows name. People, teams and locations have no numbers to go by.
-func (t *Table) kindByNames(rows []tabular.Row) string {
+func (t kindDetector) kindByNames(rows []tabular.Row) string {
 	best, most := "", len(rows)/2
 	for i := range t.kinds {
 		kind := &t.kinds[i]
@@ -157,7 +162,7 @@ func (t *Table) kindByNames(rows []tabular.Row) string {
 
 // kindByFields returns the only kind that has a field for each column, or "". Two columns are too little evidence for the kinds that
 // configure the organisation: a name and an address fit only a site, and a title and a colour only a portal, but seldom mean one.
-func (t *Table) kindByFields() string {
+func (t kindDetector) kindByFields() string {
 	only := ""
 	for i := range t.kinds {
 		kind := &t.kinds[i]

@@ -13,6 +13,11 @@ import (
 	"holdfast/backend/exchange/vocabulary"
 )
 
+// nameResolver turns the names in a table's cells into references, and queues the people and other records that do not exist yet.
+type nameResolver struct{ *Table }
+
+func (t *Table) nameResolver() nameResolver { return nameResolver{t} }
+
 func (t *Table) ambiguityMessage(column, cell, kind string, count int) string {
 	return fmt.Sprintf(
 		"The column %s says %q, which %d records of kind %s are called. Write a login, an e-mail address or a code that only one has.",
@@ -24,7 +29,7 @@ func (t *Table) ambiguityMessage(column, cell, kind string, count int) string {
 }
 
 // resolve returns the id of the record that a cell names, queueing a new record if none exists. The zero id means nobody.
-func (t *Table) resolve(item *Item, field record.Definition, cell string) (id record.ID, problem string, err error) {
+func (t nameResolver) resolve(item *Item, field record.Definition, cell string) (id record.ID, problem string, err error) {
 	ref := parsePerson(cell)
 	if ref == (personRef{}) {
 		return record.ID{}, "", nil
@@ -72,7 +77,7 @@ func (t *Table) resolve(item *Item, field record.Definition, cell string) (id re
 
 // updatePerson queues one update for an existing person with what the table adds: a missing address, or the full name of a person whose
 // title is only the login.
-func (t *Table) updatePerson(known DirectoryEntry, ref personRef, line int) error {
+func (t nameResolver) updatePerson(known DirectoryEntry, ref personRef, line int) error {
 	full := t.people.complete(ref)
 	var updates []record.Mutation
 	if full.address != "" && known.Address == "" && len(t.people.addresses[normaliseName(ref.name)]) < 2 {
@@ -104,7 +109,7 @@ func (t *Table) updatePerson(known DirectoryEntry, ref personRef, line int) erro
 }
 
 // reportMatch notes in the item which record a name was resolved to, once for each name.
-func (t *Table) reportMatch(item *Item, kind, cell string, known DirectoryEntry) {
+func (t nameResolver) reportMatch(item *Item, kind, cell string, known DirectoryEntry) {
 	a := nameKey{kind, normaliseName(cell)}
 	if t.matched[a] {
 		return
@@ -114,7 +119,7 @@ func (t *Table) reportMatch(item *Item, kind, cell string, known DirectoryEntry)
 }
 
 // queueNewRecord queues a record for a name that does not exist yet, and returns its id.
-func (t *Table) queueNewRecord(item *Item, kind string, who personRef, cell string) (record.ID, error) {
+func (t nameResolver) queueNewRecord(item *Item, kind string, who personRef, cell string) (record.ID, error) {
 	if kind != identity.Person {
 		return t.ensureRecord(kind, t.firstSpelling(kind, who.name), item.Line)
 	}
@@ -230,7 +235,7 @@ func (t *Table) accountsIn(cells []string) map[string]string {
 var jiraAccountID = regexp.MustCompile(`^(\w+:[\w-]+|[0-9a-f]{24})$`)
 
 // reportMissingName notes on a queued new person that the table has only an account id instead of a name.
-func (t *Table) reportMissingName(id record.ID, name string) {
+func (t nameResolver) reportMissingName(id record.ID, name string) {
 	for i := range t.queue {
 		if item := &t.queue[i]; item.Record == id && item.IsNew && jiraAccountID.MatchString(name) {
 			item.MissingFields = append(item.MissingFields, "a name, as the table tells no more than the account "+name)

@@ -112,7 +112,7 @@ func ReadTable(from io.ReadSeeker, mapping TableMapping, kinds record.Catalogue,
 		t.upgradeMapping()
 	}
 	if t.Mapping.Kind == "" || around.Kept {
-		if err := t.detect(from); err != nil || t.Open() {
+		if err := t.kindDetector().detect(from); err != nil || t.Open() {
 			return t, err
 		}
 	}
@@ -270,21 +270,21 @@ func (t *Table) queueRow(row tabular.Row) error {
 	item := Item{Line: row.Line, Kind: t.kind.Name, Title: title, Steps: 1, IsNew: true}
 	defer t.switchKind(t.defaultKind)
 	t.switchKind(t.kindFromNumber(row.Cells))
-	match, problem, err := t.findExisting(row)
+	match, problem, err := t.recordMatcher().findExisting(row)
 	if err != nil {
 		return err
 	}
-	existing, err := t.assignID(&item, row.Cells)
+	existing, err := t.recordMatcher().assignID(&item, row.Cells)
 	if err != nil {
 		return err
 	}
-	if match != nil && !(t.seen[match.ID] && t.isDistinctPerson(row.Cells)) {
+	if match != nil && !(t.seen[match.ID] && t.recordMatcher().isDistinctPerson(row.Cells)) {
 		existing, item.Record, item.Space = match, match.ID, match.Space
 	}
 	t.switchKind(t.rowKind(row.Cells, existing))
 	item.Kind = t.kind.Name
 	skip := ""
-	if t.markSeen(&item, row.Cells) {
+	if t.recordMatcher().markSeen(&item, row.Cells) {
 		skip = "A line further up is of the same record."
 	} else if existing != nil {
 		skip = t.skipReason(existing)
@@ -320,7 +320,7 @@ func (t *Table) queueRow(row tabular.Row) error {
 	if item.IsNew {
 		t.noteLeftOut(&item, row.Cells)
 	}
-	t.noteIdentifiers(row)
+	t.recordMatcher().noteIdentifiers(row)
 	t.warnOfUnusedText(row.Cells)
 	item.Warnings = t.warnings
 	t.queue = append(t.queue, item)

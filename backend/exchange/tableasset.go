@@ -55,7 +55,7 @@ func (t *Table) identifyingCell(cells []string) (field, value string) {
 }
 
 // noteIdentifiers remembers the line of each identifying value in the row.
-func (t *Table) noteIdentifiers(row tabular.Row) {
+func (t recordMatcher) noteIdentifiers(row tabular.Row) {
 	for _, field := range t.identifying {
 		if value := t.identifierIn(field, row.Cells); value != "" {
 			t.identifierLines[nameKey{field.Name, normaliseName(value)}] = row.Line
@@ -65,7 +65,7 @@ func (t *Table) noteIdentifiers(row tabular.Row) {
 
 // findByIdentifier returns the existing record for a row of a kind with identifying fields: by its number, by the first identifying
 // value that exists, or else by name. problem is set if a value belongs to another record or an earlier row.
-func (t *Table) findByIdentifier(row tabular.Row) (existing *record.State, problem string, err error) {
+func (t recordMatcher) findByIdentifier(row tabular.Row) (existing *record.State, problem string, err error) {
 	if err := t.options.Here.IndexKind(t.kind); err != nil {
 		return nil, "", err
 	}
@@ -100,7 +100,7 @@ func (t *Table) findByIdentifier(row tabular.Row) (existing *record.State, probl
 }
 
 // findByName returns the one existing record with the row's name whose tag and serial number do not contradict the row.
-func (t *Table) findByName(row tabular.Row) (existing *record.State, problem string, err error) {
+func (t recordMatcher) findByName(row tabular.Row) (existing *record.State, problem string, err error) {
 	if known, err := t.assignID(&Item{}, row.Cells); known != nil || err != nil {
 		return nil, "", err
 	}
@@ -127,7 +127,7 @@ func (t *Table) findByName(row tabular.Row) (existing *record.State, problem str
 }
 
 // hasOtherIdentifier reports whether the record and the row have different values in an identifying field.
-func (t *Table) hasOtherIdentifier(state *record.State, cells []string) bool {
+func (t recordMatcher) hasOtherIdentifier(state *record.State, cells []string) bool {
 	for _, field := range t.identifying {
 		own, theirs := t.identifierIn(field, cells), t.storedIdentifier(state, field)
 		if own != "" && theirs != "" && normaliseName(own) != normaliseName(theirs) {
@@ -161,7 +161,7 @@ func (t *Table) combinePersonColumns(cells []string, target, cell string) string
 }
 
 // setLogin adds a login to a queued new person.
-func (t *Table) setLogin(id record.ID, login string) {
+func (t nameResolver) setLogin(id record.ID, login string) {
 	for i := range t.queue {
 		if item := &t.queue[i]; item.Record == id && item.IsNew && login != "" {
 			item.Mutations = append(item.Mutations, record.Mutation{Op: record.OpSet, Record: id, Field: identity.FieldLogin, Value: record.Text(login)})

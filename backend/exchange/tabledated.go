@@ -31,7 +31,7 @@ type byDate map[int64][]record.ID
 
 // findByNameAndDate returns the existing record with the row's name and date that the row does not contradict, or nil if the row is a
 // new one.
-func (t *Table) findByNameAndDate(cells []string) (*record.State, error) {
+func (t recordMatcher) findByNameAndDate(cells []string) (*record.State, error) {
 	date, _ := t.kind.Field(seriesDateField(t.kind.Name))
 	at, readable := t.parseDate(slices.Index(t.targets, date.Name), t.cellOf(cells, date.Name))
 	if !readable {
@@ -54,7 +54,7 @@ func (t *Table) findByNameAndDate(cells []string) (*record.State, error) {
 }
 
 // recordsByDate returns the existing records with the row's name. It caches them, because a series may have thousands.
-func (t *Table) recordsByDate(cells []string, date record.Definition) (byDate, error) {
+func (t recordMatcher) recordsByDate(cells []string, date record.Definition) (byDate, error) {
 	name := nameKey{t.kind.Name, normaliseName(t.cellOf(cells, t.kind.Title))}
 	if known, read := t.dated[name]; read {
 		return known, nil
@@ -79,7 +79,7 @@ func (t *Table) recordsByDate(cells []string, date record.Definition) (byDate, e
 }
 
 // dateKey returns the key of a time in byDate. Date-only fields use midnight UTC of the date.
-func (t *Table) dateKey(date record.Definition, at time.Time) int64 {
+func (t recordMatcher) dateKey(date record.Definition, at time.Time) int64 {
 	if date.Day {
 		at = sla.DateMeant(at, t.zone).Midnight(time.UTC)
 	}
@@ -97,7 +97,7 @@ func (t *Table) storedDate(cell time.Time) time.Time {
 
 // contradicts reports whether a row describes something other than the existing record. A different amount counts only for expenses;
 // for other kinds it may be a correction.
-func (t *Table) contradicts(cells []string, existing *record.State) bool {
+func (t recordMatcher) contradicts(cells []string, existing *record.State) bool {
 	return slices.ContainsFunc(t.kind.Fields, func(field record.Definition) bool {
 		cell, stored := t.cellOf(cells, field.Name), existing.Shown(field.Name)
 		if cell == "" || len(stored) == 0 {

@@ -16,7 +16,7 @@ func (t *Table) isPlaceholder(field record.Definition, value string) bool {
 
 // storedIdentifier returns the tag or serial number of an existing record. Earlier releases stored placeholders, which identify
 // nothing.
-func (t *Table) storedIdentifier(state *record.State, field record.Definition) string {
+func (t recordMatcher) storedIdentifier(state *record.State, field record.Definition) string {
 	if value := valueText(state.Shown(field.Name)); !t.isPlaceholder(field, value) {
 		return value
 	}
@@ -45,12 +45,12 @@ func (t *Table) dropSharedTag(cells []string) error {
 	if !t.options.Agent || column < 0 || cells[column] == "" {
 		return nil
 	}
-	id, err := t.ownerOf(asset.FieldTag, cells[column])
+	id, err := t.recordMatcher().ownerOf(asset.FieldTag, cells[column])
 	if err != nil || id == (record.ID{}) {
 		return err
 	}
 	owner, err := t.views.View(id)
-	if err == nil && owner != nil && t.hasOtherIdentifier(owner, cells) && !IsSameName(owner.Shown(t.kind.Title).AsText(), t.explicitTitle(cells)) {
+	if err == nil && owner != nil && t.recordMatcher().hasOtherIdentifier(owner, cells) && !IsSameName(owner.Shown(t.kind.Title).AsText(), t.explicitTitle(cells)) {
 		t.warn(WarnSharedTag, column, cells[column])
 		cells[column] = ""
 	}

@@ -144,7 +144,7 @@ func (b *rowBuilder) parseValue(field record.Definition, column int, word string
 			}
 			return record.Ref(other.id), "", err
 		}
-		id, problem, err := t.resolve(b.item, field, word)
+		id, problem, err := t.nameResolver().resolve(b.item, field, word)
 		if id == (record.ID{}) {
 			return nil, problem, err
 		}
@@ -157,14 +157,14 @@ func (b *rowBuilder) parseValue(field record.Definition, column int, word string
 		if known || !Keeps(field.Name) {
 			return textOrNil(key), "", nil
 		}
-		return t.resolveCustomCategory(b.item, word)
+		return t.nameResolver().resolveCustomCategory(b.item, word)
 	case record.TypeInstant, record.TypeInteger, record.TypeMoney, record.TypeFlag:
 		return t.parseScalar(field, column, word)
 	case record.TypeMarkdown:
 		return record.Text(t.toMarkdown(word)), "", nil
 	}
 	if field.Target == supplier.Supplier { // the field holds a name, and contracts need a record to choose
-		if _, _, err := t.resolve(b.item, field, joinLines(word)); err != nil {
+		if _, _, err := t.nameResolver().resolve(b.item, field, joinLines(word)); err != nil {
 			return nil, "", err
 		}
 	}
@@ -340,10 +340,10 @@ func (b *rowBuilder) addComments() (problem string, err error) {
 		}
 		if who := parsePerson(t.nameOfAccount(b.cells, remark.account)); who != (personRef{}) {
 			author := record.Definition{Name: target, Target: identity.Person}
-			if m.By, problem, err = t.resolve(b.item, author, who.cellText()); problem != "" || err != nil {
+			if m.By, problem, err = t.nameResolver().resolve(b.item, author, who.cellText()); problem != "" || err != nil {
 				return problem, err
 			}
-			t.reportMissingName(m.By, who.name)
+			t.nameResolver().reportMissingName(m.By, who.name)
 		}
 		b.add(m)
 	}

@@ -53,14 +53,14 @@ func (t *Table) indexRows(from io.ReadSeeker) error {
 
 // indexRow determines the id and the kind of a row's record.
 func (t *Table) indexRow(item *Item, cells []string) error {
-	existing, err := t.assignID(item, cells)
+	existing, err := t.recordMatcher().assignID(item, cells)
 	if err != nil {
 		return err
 	}
 	t.switchKind(t.kindFromNumber(cells))
 	defer t.switchKind(t.defaultKind)
 	if isHoldfastNumber(t.kind, t.sourceNumber(cells)) || len(t.identifying) > 0 {
-		holder, err := t.findByUniqueValue(cells)
+		holder, err := t.recordMatcher().findByUniqueValue(cells)
 		if err != nil {
 			return err
 		}

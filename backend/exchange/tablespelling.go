@@ -6,7 +6,7 @@ import (
 )
 
 // firstSpelling returns a name as the table first spells it, so that other spellings refer to the same new record.
-func (t *Table) firstSpelling(kind, name string) string {
+func (t nameResolver) firstSpelling(kind, name string) string {
 	of := nameKey{kind, normaliseName(name)}
 	if _, met := t.firstSpellings[of]; !met {
 		t.firstSpellings[of] = name
@@ -15,7 +15,7 @@ func (t *Table) firstSpelling(kind, name string) string {
 }
 
 // resolveCustomCategory returns the site's own category for a word that the configuration lacks, queueing a new category if needed.
-func (t *Table) resolveCustomCategory(item *Item, word string) (category record.Value, problem string, err error) {
+func (t nameResolver) resolveCustomCategory(item *Item, word string) (category record.Value, problem string, err error) {
 	switch found := t.options.Here.Match(ticket.Category, word); {
 	case len(found) > 0 && found[0].Title != word:
 		t.reportMatch(item, ticket.Category, word, found[0])

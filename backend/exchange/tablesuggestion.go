@@ -124,7 +124,7 @@ func evidentKind(fits, named []kindFit) string {
 
 // chooseOrAsk takes the kind from the headings, or asks for it. A mapping that says which column holds the title has always meant
 // tickets, or people where the headings name them, and is not asked about.
-func (t *Table) chooseOrAsk() {
+func (t kindDetector) chooseOrAsk() {
 	fits := rankKinds(t.Headings, t.kinds)
 	candidates := suggestKinds(t.Headings, fits)
 	mapped := kindFit{fields: t.options.Corrected}.mapsAnyOf(trait.FieldTitle) || len(t.Mapping.Fields) > 0

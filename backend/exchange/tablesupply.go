@@ -11,7 +11,7 @@ func isStock(kind *record.Kind, field string) bool {
 }
 
 // findSupply returns the existing supply for a row. The same item in another location is another supply, with its own stock.
-func (t *Table) findSupply(cells []string) (existing *record.State, problem string, err error) {
+func (t recordMatcher) findSupply(cells []string) (existing *record.State, problem string, err error) {
 	if existing, err = t.assignID(&Item{}, cells); existing != nil || err != nil {
 		return existing, "", err
 	}

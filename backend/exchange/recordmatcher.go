@@ -14,9 +14,14 @@ import (
 	"holdfast/backend/itsm/contract/supplier"
 )
 
+// recordMatcher decides which record a row describes: an existing one, that of an earlier row, or a new one.
+type recordMatcher struct{ *Table }
+
+func (t *Table) recordMatcher() recordMatcher { return recordMatcher{t} }
+
 // assignID derives the item's record id from the row's key and returns the record if it already exists. A plain number such as 17 is
 // unique within one list only, so it is combined with the row's creation time, or else its title.
-func (t *Table) assignID(item *Item, cells []string) (existing *record.State, err error) {
+func (t recordMatcher) assignID(item *Item, cells []string) (existing *record.State, err error) {
 	if key := t.identityKey(cells); key != "" {
 		return t.lookUp(item, key)
 	}
@@ -46,27 +51,27 @@ func (t *Table) assignID(item *Item, cells []string) (existing *record.State, er
 }
 
 // markSeen remembers the row and reports whether an earlier row described the same record.
-func (t *Table) markSeen(item *Item, cells []string) bool {
-	again := t.seen[item.Record]
+func (t recordMatcher) markSeen(item *Item, cells []string) bool {
+	repeated := t.seen[item.Record]
 	t.seen[item.Record] = true
 	if isKnownByName(t.kind) { // rows that differ in spelling only
 		row := nameKey{t.kind.Name, normaliseRow(cells)}
-		again = again || t.taken[row]
+		repeated = repeated || t.taken[row]
 		t.taken[row] = true
 	}
 	if t.isListedByName() {
-		again = t.repeatsName(item.Title, cells) || again
+		repeated = t.repeatsName(item.Title, cells) || repeated
 	}
 	if t.kind.Name != identity.Person {
-		return again
+		return repeated
 	}
 	for _, field := range []string{identity.FieldLogin, identity.FieldEmail} {
 		if name := (nameKey{field, normaliseName(t.cellOf(cells, field))}); name.name != "" {
-			again = again || t.taken[name]
+			repeated = repeated || t.taken[name]
 			t.taken[name] = true
 		}
 	}
-	return again
+	return repeated
 }
 
 // isListedByName reports whether other records refer to those of the table by name alone, so that two of one name are ambiguous.
@@ -75,7 +80,7 @@ func (t *Table) isListedByName() bool {
 }
 
 // repeatsName warns of a name that an earlier row has. It reports whether the two rows also agree in all other cells that are imported.
-func (t *Table) repeatsName(title string, cells []string) (duplicate bool) {
+func (t recordMatcher) repeatsName(title string, cells []string) (duplicate bool) {
 	column := slices.Index(t.targets, t.kind.Title)
 	if column < 0 || title == "" {
 		return false
@@ -104,7 +109,7 @@ func normaliseRow(cells []string) string {
 }
 
 // lookUp sets the item's record id from a key and returns the existing record with that id, if any.
-func (t *Table) lookUp(item *Item, key string) (*record.State, error) {
+func (t recordMatcher) lookUp(item *Item, key string) (*record.State, error) {
 	item.Record = t.deriveID("row:"+t.defaultKind.Name, key)
 	return t.views.View(item.Record)
 }
@@ -122,7 +127,7 @@ func shareWord(a, b string) bool {
 
 // findExisting returns the existing record that a row matches by number, unique value or name. problem is set if the match is
 // ambiguous. A person with a different login or e-mail address does not match a namesake.
-func (t *Table) findExisting(row tabular.Row) (existing *record.State, problem string, err error) {
+func (t recordMatcher) findExisting(row tabular.Row) (existing *record.State, problem string, err error) {
 	cells := row.Cells
 	if len(t.identifying) > 0 {
 		return t.findByIdentifier(row)
@@ -155,7 +160,7 @@ func (t *Table) findExisting(row tabular.Row) (existing *record.State, problem s
 }
 
 // findByUniqueValue returns the id of the existing record that has the row's number or one of its unique values, or the zero id.
-func (t *Table) findByUniqueValue(cells []string) (record.ID, error) {
+func (t recordMatcher) findByUniqueValue(cells []string) (record.ID, error) {
 	number := t.sourceNumber(cells)
 	if isHoldfastNumber(t.kind, number) {
 		if found, err := t.ownerOf(record.FieldNumber, number); err != nil || found != (record.ID{}) {
@@ -176,7 +181,7 @@ func (t *Table) findByUniqueValue(cells []string) (record.ID, error) {
 }
 
 // ownerOf returns the id of the existing record with the value in a unique field, or the zero id.
-func (t *Table) ownerOf(field, value string) (record.ID, error) {
+func (t recordMatcher) ownerOf(field, value string) (record.ID, error) {
 	if err := t.options.Here.IndexKind(t.kind); err != nil {
 		return record.ID{}, err
 	}
@@ -187,7 +192,7 @@ func (t *Table) ownerOf(field, value string) (record.ID, error) {
 }
 
 // isDistinctPerson reports whether the row has a login or an address that neither an existing person nor an earlier row has.
-func (t *Table) isDistinctPerson(cells []string) bool {
+func (t recordMatcher) isDistinctPerson(cells []string) bool {
 	own := false
 	for _, field := range []string{identity.FieldLogin, identity.FieldEmail} {
 		cell := t.cellOf(cells, field)
@@ -200,7 +205,7 @@ func (t *Table) isDistinctPerson(cells []string) bool {
 }
 
 // nameMatches returns the existing records with the row's name, and the heading and cell that hold the name.
-func (t *Table) nameMatches(cells []string) (found []DirectoryEntry, column, cell string) {
+func (t recordMatcher) nameMatches(cells []string) (found []DirectoryEntry, column, cell string) {
 	fields := nameFields[t.kind.Name]
 	if fields == nil && isKnownByName(t.kind) {
 		fields = []string{t.kind.Title}
