@@ -21,13 +21,14 @@ import (
 //go:embed unlock.js
 var script string
 
-// unlocking has the line ends that a browser takes its hash of, also where git has written others.
-var unlocking = strings.ReplaceAll(script, "\r", "")
+// unlockScript has LF line endings even if git checked it out with CRLF, so that its hash matches the one a browser computes.
+var unlockScript = strings.ReplaceAll(script, "\r", "")
 
-// rounds make each guess at a passphrase slow. Browsers have PBKDF2, and nothing better.
+// rounds is the PBKDF2 iteration count, which slows down guessing. Browsers offer no stronger key derivation.
 const rounds = 600_000
 
-// Lock shuts pages that only a passphrase opens. It holds no secret, so a program can keep it and shut next week's page by itself.
+// Lock encrypts pages so that only a passphrase opens them. It holds no secret in the clear, so the program can store it and encrypt
+// later pages unattended.
 type Lock struct {
 	Public  []byte `json:"public"`  // on P-256
 	Private []byte `json:"private"` // PKCS #8, encrypted with the passphrase
@@ -35,7 +36,7 @@ type Lock struct {
 	Rounds  int    `json:"rounds"`
 }
 
-// NewLock makes one for a passphrase, in which spaces at the ends and the way that accents are typed do not count.
+// NewLock creates a lock for a passphrase. Surrounding spaces and the Unicode composition of accents are ignored.
 func NewLock(passphrase string) (*Lock, error) {
 	key, err := ecdh.P256().GenerateKey(rand.Reader)
 	if err != nil {
@@ -50,7 +51,7 @@ func NewLock(passphrase string) (*Lock, error) {
 	if err != nil {
 		return nil, err
 	}
-	sealer, err := sealerWith(stretched)
+	sealer, err := newAEAD(stretched)
 	if err != nil {
 		return nil, err
 	}
@@ -58,7 +59,7 @@ func NewLock(passphrase string) (*Lock, error) {
 	return lock, nil
 }
 
-func sealerWith(key []byte) (cipher.AEAD, error) {
+func newAEAD(key []byte) (cipher.AEAD, error) {
 	block, err := aes.NewCipher(key)
 	if err != nil {
 		return nil, err
@@ -66,8 +67,8 @@ func sealerWith(key []byte) (cipher.AEAD, error) {
 	return cipher.NewGCMWithRandomNonce(block)
 }
 
-// once gives a cipher for one page, and the public key from which the lock's private one makes the same.
-func (l *Lock) once() (sealer cipher.AEAD, sender []byte, err error) {
+// newPageCipher returns a cipher for one page, and the ephemeral public key from which the lock's private key derives the same cipher.
+func (l *Lock) newPageCipher() (sealer cipher.AEAD, sender []byte, err error) {
 	public, err := ecdh.P256().NewPublicKey(l.Public)
 	if err != nil {
 		return nil, nil, err
@@ -81,13 +82,14 @@ func (l *Lock) once() (sealer cipher.AEAD, sender []byte, err error) {
 		return nil, nil, err
 	}
 	secret := sha256.Sum256(shared)
-	sealer, err = sealerWith(secret[:])
+	sealer, err = newAEAD(secret[:])
 	return sealer, key.PublicKey().Bytes(), err
 }
 
-// WriteLocked writes a file that asks for the passphrase, then shows the page and offers the same as a PDF. Only its title can be read without.
+// WriteLocked writes an encrypted file that asks for the passphrase, then shows the page and offers it as a PDF. Only the title is
+// readable without the passphrase.
 func (p *Page) WriteLocked(to io.Writer, lock *Lock, pdf []byte) error {
-	sealer, sender, err := lock.once()
+	sealer, sender, err := lock.newPageCipher()
 	if err != nil {
 		return err
 	}
@@ -95,14 +97,14 @@ func (p *Page) WriteLocked(to io.Writer, lock *Lock, pdf []byte) error {
 	if p.letter.German {
 		save, open, wrong = "Als PDF speichern", "Öffnen", "Das ist nicht die Passphrase, oder die Datei ist beschädigt."
 	}
-	text, hash, title := base64.StdEncoding.EncodeToString, sha256.Sum256([]byte(unlocking)), html.EscapeString(p.letter.Title)
+	text, hash, title := base64.StdEncoding.EncodeToString, sha256.Sum256([]byte(unlockScript)), html.EscapeString(p.letter.Title)
 	sealed := fmt.Sprintf(`data-rounds="%d" data-salt="%s" data-key="%s" data-sender="%s" data-page="%s" data-pdf="%s"`,
 		lock.Rounds, text(lock.Salt), text(lock.Private), text(sender),
 		text(sealer.Seal(nil, nil, []byte(p.body.String()), nil)), text(sealer.Seal(nil, nil, pdf, nil)),
 	)
-	return frame(to, &p.letter, "'sha256-"+text(hash[:])+"'", `<p><a download="`+title+`.pdf" hidden>`+save+`</a></p>
+	return writeDocument(to, &p.letter, "'sha256-"+text(hash[:])+"'", `<p><a download="`+title+`.pdf" hidden>`+save+`</a></p>
 <form `+sealed+`><h1>`+title+`</h1>
 <label>Passphrase <input id="passphrase" type="password" autofocus></label> <button>`+open+`</button>
 <p role="alert" hidden>`+wrong+`</p></form>
-<script>`+unlocking+`</script>`)
+<script>`+unlockScript+`</script>`)
 }

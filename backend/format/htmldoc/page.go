@@ -1,4 +1,5 @@
-// Package htmldoc lays documents out as one HTML file that needs no network, no other file and no Holdfast.
+// Package htmldoc renders a document as one self-contained HTML file, optionally encrypted, that needs no network, no other file and no
+// Holdfast.
 package htmldoc
 
 import (
@@ -15,17 +16,17 @@ import (
 //go:embed page.css
 var style string
 
-// Page is a document that is being written, from top to bottom. It takes what paper.Paper takes.
+// Page is an HTML document that is written from top to bottom. Its methods mirror those of pdf.Document.
 type Page struct {
-	letter       pdf.Letter
-	body         strings.Builder
-	chapters     int
-	files, typed *markdown.Renderer
+	letter                 pdf.Letter
+	body                   strings.Builder
+	chapters               int
+	softBreaks, hardBreaks *markdown.Renderer
 }
 
-// New begins a page.
+// New starts a page with the organisation's name as its header.
 func New(letter pdf.Letter) *Page {
-	p := &Page{letter: letter, files: markdown.New(), typed: markdown.NewForRecords()}
+	p := &Page{letter: letter, softBreaks: markdown.New(), hardBreaks: markdown.NewForRecords()}
 	p.element("header", letter.Organisation)
 	return p
 }
@@ -34,13 +35,13 @@ func (p *Page) element(name, text string) {
 	fmt.Fprintf(&p.body, "<%s>%s</%s>\n", name, html.EscapeString(text), name)
 }
 
-// Title writes what the document is called, with what it is above it.
+// Title writes the document's title, with its type (what) above it.
 func (p *Page) Title(what, title string) {
 	p.Note(what)
 	p.element("h1", title)
 }
 
-// Contents links to the chapters that are to come.
+// Contents writes links to the chapters that follow.
 func (p *Page) Contents(titles []string) {
 	p.body.WriteString("<nav>")
 	for i, title := range titles {
@@ -49,27 +50,27 @@ func (p *Page) Contents(titles []string) {
 	p.body.WriteString("</nav>\n")
 }
 
-// Chapter begins one of them.
+// Chapter starts the next chapter.
 func (p *Page) Chapter(what, title string) {
 	fmt.Fprintf(&p.body, `<hr id="chapter-%d">`, p.chapters)
 	p.chapters++
 	p.Title(what, title)
 }
 
-// Heading begins a part of the document.
+// Heading starts a section.
 func (p *Page) Heading(text string) { p.element("h2", text) }
 
-// Text writes a paragraph in which nothing is markup.
+// Text writes a paragraph of plain text.
 func (p *Page) Text(text string) { p.element("div", text) }
 
-// Note writes a line that explains.
+// Note writes an explanatory line in small type.
 func (p *Page) Note(text string) { p.element("small", text) }
 
-// Markdown writes a text as people see it. With breaks, a new line in the source is one on the page.
+// Markdown renders Markdown. If breaks is true, every line break in the source is kept.
 func (p *Page) Markdown(source string, breaks bool) {
-	renderer := p.files
+	renderer := p.softBreaks
 	if breaks {
-		renderer = p.typed
+		renderer = p.hardBreaks
 	}
 	p.body.WriteString(renderer.HTML(source))
 }
@@ -92,14 +93,16 @@ func (p *Page) Table(table pdf.Table) {
 	p.body.WriteString("</tbody></table>\n")
 }
 
-// Write writes the file.
-func (p *Page) Write(to io.Writer) error { return frame(to, &p.letter, "'none'", p.body.String()) }
+// Write writes the complete HTML file.
+func (p *Page) Write(to io.Writer) error {
+	return writeDocument(to, &p.letter, "'none'", p.body.String())
+}
 
-// Body gives the HTML of what was written, without a frame.
+// Body returns the HTML written so far, without the surrounding document.
 func (p *Page) Body() string { return p.body.String() }
 
-// frame writes a whole file, which fetches nothing and runs no scripts but those named.
-func frame(to io.Writer, letter *pdf.Letter, scripts, body string) error {
+// writeDocument writes a complete file whose Content Security Policy forbids all fetches and allows only the given script sources.
+func writeDocument(to io.Writer, letter *pdf.Letter, scripts, body string) error {
 	language := "en"
 	if letter.German {
 		language = "de"

@@ -30,7 +30,7 @@ type file struct {
 	defaultZone *time.Location            // for times that name no zone
 	zones       map[string]*time.Location // by TZID; nil for one that is not known
 	unknownZone string                    // the last TZID that was read in defaultZone instead
-	generated   int                       // counts towards occurrencesMax
+	generated   int                       // occurrences generated so far, limited by occurrencesMax
 }
 
 // parse reads a calendar. Dates are in zone, and so are times without a zone unless the calendar names its own default.

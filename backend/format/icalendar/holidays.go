@@ -10,12 +10,12 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// Holiday is a day, or several in a row, that a calendar file names.
+// Holiday is one day, or several consecutive days, from a calendar file.
 type Holiday struct {
 	From, To sla.Date // both included
 	Yearly   bool     // on the same days of every year
 	Name     string
-	Group    string // what the file sorts it under, such as a country
+	Group    string // the event's category, such as a country
 }
 
 // Holidays is what ReadHolidays found in a file.

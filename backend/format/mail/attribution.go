@@ -46,10 +46,10 @@ func linesOf(text string) (lines []textLine) {
 	return lines
 }
 
-func joined(lines []textLine) string {
+func joinLines(lines []textLine) string {
 	var text strings.Builder
-	for _, one := range lines {
-		text.WriteString(one.source + "\n")
+	for _, current := range lines {
+		text.WriteString(current.source + "\n")
 	}
 	return strings.TrimSpace(text.String())
 }
@@ -85,7 +85,7 @@ var (
 	forwardWord = regexp.MustCompile(`(?i)` + forwardWords)
 	earlierMail = regexp.MustCompile(`(?i)` + forwardWords + `|` + originalWords)
 	wroteWord   = regexp.MustCompile(`(?i)` + wroteWords)
-	dateWritten = regexp.MustCompile(`\b(20\d\d|\d?\d:\d\d|\d?\d[./]\d?\d[./]\d\d)\b`)
+	datePattern = regexp.MustCompile(`\b(20\d\d|\d?\d:\d\d|\d?\d[./]\d?\d[./]\d\d)\b`)
 	dateOpening = regexp.MustCompile(`^(On|Am|Le|El|Il|Op|Em|Den|Dne|Dnia|W dniu) `)
 	quotedName  = regexp.MustCompile(`["«„“]([^"«»„“”]+)["»“”]`)
 	nameAtEnd   = regexp.MustCompile(`(\p{Lu}[\pL'.-]*\p{Ll}[\pL.]* ?)+$`)
@@ -100,7 +100,7 @@ type attribution struct {
 	forwarded  bool // it says that the mail is forwarded
 }
 
-// attributionAt recognises one that starts at a line.
+// attributionAt recognises an attribution that starts at the given line.
 func attributionAt(lines []textLine, at int) (attribution, bool) {
 	if lines[at].plain == "" || lines[at].code {
 		return attribution{}, false
@@ -158,14 +158,14 @@ func (a *attribution) readFields(lines []textLine, at int, separated bool) bool 
 	if fields < 2 || fields < 3 && !separated || from.Email == "" && (sender == "" || !hasSubject) {
 		return false
 	}
-	a.end, a.from, a.subject = end, from, line(subject)
+	a.end, a.from, a.subject = end, from, singleLine(subject)
 	return true
 }
 
 // sentenceAt recognises a sentence with a date and its author, which the client may have wrapped over three lines.
 func sentenceAt(lines []textLine, at int) (attribution, bool) {
 	text, end := lines[at].plain, at+1
-	if !dateWritten.MatchString(text) {
+	if !datePattern.MatchString(text) {
 		return attribution{}, false
 	}
 	for ; end < min(len(lines), at+3) && !endsWithAny(text, ":-") && lines[end].plain != ""; end++ {
@@ -175,13 +175,13 @@ func sentenceAt(lines []textLine, at int) (attribution, bool) {
 		text += " " + lines[end].plain
 	}
 	found := attribution{start: at, end: end}
-	if address := emailWritten.FindStringIndex(text); address != nil {
+	if address := emailPattern.FindStringIndex(text); address != nil {
 		before := strings.TrimRight(text[:address[0]], " <([")
 		name := nameAtEnd.FindString(before)
 		if quoted := quotedName.FindStringSubmatch(before); quoted != nil {
 			name = quoted[1]
 		}
-		found.from = Address{line(name), strings.ToLower(text[address[0]:address[1]])}
+		found.from = Address{singleLine(name), strings.ToLower(text[address[0]:address[1]])}
 	}
 	ends := strings.HasSuffix(text, ":") || strings.HasSuffix(text, "--")
 	return found, ends && (found.from.Email != "" || wroteWord.MatchString(text))
@@ -189,12 +189,12 @@ func sentenceAt(lines []textLine, at int) (attribution, bool) {
 
 // senderIn reads "Doe, John <john@k.example>" and Outlook's "John Doe [mailto:john@k.example]".
 func senderIn(text string) Address {
-	address := emailWritten.FindStringIndex(text)
+	address := emailPattern.FindStringIndex(text)
 	if address == nil {
 		return Address{}
 	}
 	name := strings.TrimSuffix(text[:address[0]], "mailto:")
-	return Address{line(strings.Trim(name, ` "'*<[(`)), strings.ToLower(text[address[0]:address[1]])}
+	return Address{singleLine(strings.Trim(name, ` "'*<[(`)), strings.ToLower(text[address[0]:address[1]])}
 }
 
 func endsWithAny(text, chars string) bool {
@@ -207,8 +207,8 @@ func (a attribution) extent(lines []textLine) (end int, marked bool) {
 	if first == len(lines) || !lines[first].quoted && (a.header || !lines[first].indented) {
 		return len(lines), false
 	}
-	length := slices.IndexFunc(lines[first:], func(one textLine) bool {
-		return one.plain != "" && !one.quoted && (lines[first].quoted || !one.indented)
+	length := slices.IndexFunc(lines[first:], func(current textLine) bool {
+		return current.plain != "" && !current.quoted && (lines[first].quoted || !current.indented)
 	})
 	if length < 0 {
 		return len(lines), true

@@ -15,32 +15,33 @@ import (
 	"holdfast/backend/format/icalendar"
 )
 
+// readBody fills in the text, the attachments, and any bounce report or invitation.
 func (m *Mail) readBody(e *enmime.Envelope) {
-	places := map[string]string{} // by Content-ID
+	placeholders := map[string]string{} // by Content-ID
 	var packed winmail
 	for _, part := range slices.Concat(e.Attachments, e.Inlines, e.OtherParts) {
-		file := File{Name: repaired(part.FileName), Media: part.ContentType, Content: part.Content}
+		file := File{Name: toUTF8(part.FileName), Media: part.ContentType, Content: part.Content}
 		switch {
 		case len(part.Content) == 0, part.FileName == "" && isText(part):
 			continue
 		case part.ContentType == "message/delivery-status":
-			m.Bounces = bouncesIn(string(part.Content))
+			m.Bounces = parseBounces(string(part.Content))
 			m.Automatic, m.Reaction, m.NoReceipt = true, true, true
 			continue
 		case strings.HasSuffix(part.ContentType, "ms-tnef"), strings.EqualFold(part.FileName, "winmail.dat"):
-			if inner, whole := readWinmail(part.Content); whole && (len(inner.files) > 0 || inner.richText || inner.text+inner.page != "") {
+			if inner, complete := readWinmail(part.Content); complete && (len(inner.files) > 0 || inner.richText || inner.text+inner.page != "") {
 				m.Files = append(m.Files, inner.files...)
 				packed = inner
 				continue
 			}
 		case part.ContentType == "text/calendar", part.ContentType == "application/ics":
 			if !m.Invitation.From.IsZero() && part.FileName == "" {
-				continue // it came as a file too
+				continue // the invitation was also attached as a file
 			}
 			m.readInvitation(string(part.Content))
 		case part.ContentID != "" && attachment.Picture(part.ContentType):
 			file.Place = fmt.Sprintf("cid:%x", sha256.Sum256([]byte(part.ContentID)))
-			places[part.ContentID] = file.Place
+			placeholders[part.ContentID] = file.Place
 		}
 		endings := map[string]string{"message/rfc822": "eml", "text/calendar": "ics", "text/plain": "txt"}
 		file.Name = cmp.Or(file.Name, "attachment."+cmp.Or(endings[file.Media], path.Base(file.Media)))
@@ -49,20 +50,20 @@ func (m *Mail) readBody(e *enmime.Envelope) {
 	if e.Root.FirstChild == nil && e.HTML != "" {
 		e.Root.Content = []byte(e.HTML) // decoded by the charset that the page itself names
 	}
-	m.Text = cmp.Or(textOf(e.Root, places), fromPlain(packed.text), fromHTML(packed.page, places))
+	m.Text = cmp.Or(textOf(e.Root, placeholders), fromPlain(packed.text), fromHTML(packed.page, placeholders))
 	lost := slices.ContainsFunc(e.Errors, func(one *enmime.Error) bool { return one.Severe }) || m.Text == "" && packed.richText
 	m.Partial = lost || len(m.Text) > textBytesMax || len(e.HTML) > pageBytesMax || len(m.Files) > filesMax ||
 		m.Text == "" && len(m.Files) == 0 && len(e.Errors)+len(e.HTML)+len(packed.page) > 0
-	m.Text, m.Files = cut(strings.TrimSpace(m.Text), textBytesMax), m.Files[:min(len(m.Files), filesMax)]
+	m.Text, m.Files = truncate(strings.TrimSpace(m.Text), textBytesMax), m.Files[:min(len(m.Files), filesMax)]
 	if m.Reaction {
-		m.readReturned(e.Text)
+		m.readReturnedID(e.Text)
 	}
 }
 
 func (m *Mail) readInvitation(calendar string) {
 	const yearsAhead = 2
 	times, _, err := icalendar.ReadTimes(calendar, time.UTC, m.Date.AddDate(yearsAhead, 0, 0))
-	if err == nil { // otherwise it is a file like any other
+	if err == nil { // otherwise it remains an ordinary attachment
 		m.Invitation = times[0]
 	}
 }

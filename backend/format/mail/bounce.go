@@ -7,11 +7,11 @@ import (
 	"strings"
 )
 
-// Bounce is what a server says of one recipient whom it has given up on (RFC 3464).
+// Bounce is a server's report of a failed delivery to one recipient (RFC 3464).
 type Bounce struct{ Email, Status, Diagnosis string }
 
-// Lasting reports whether the address itself is bad: no such mailbox or domain, bad syntax, moved, or a domain without mail service.
-// Any other status, such as a full mailbox, a policy or the sender's quota, says nothing about the address.
+// IsBadAddress reports whether the address itself is bad: no such mailbox or domain, bad syntax, moved, or a domain without mail
+// service. Any other status, such as a full mailbox, a policy or the sender's quota, says nothing about the address.
 func (b Bounce) Lasting() bool {
 	status := StatusIn(b.Status)
 	if status == "" || status == "5.0.0" { // some relays give the exact status only in the diagnosis
@@ -39,16 +39,16 @@ func StatusIn(response string) string {
 
 const bouncesMax = 50
 
-func bouncesIn(report string) (bounces []Bounce) {
+func parseBounces(report string) (bounces []Bounce) {
 	for block := range strings.SplitSeq(strings.NewReplacer("\r", "", "\n ", " ", "\n\t", " ").Replace(report), "\n\n") {
-		said := map[string]string{}
-		for one := range strings.Lines(block) {
-			name, value, _ := strings.Cut(one, ":")
-			said[strings.ToLower(name)] = line(value)
+		fields := map[string]string{}
+		for reportLine := range strings.Lines(block) {
+			name, value, _ := strings.Cut(reportLine, ":")
+			fields[strings.ToLower(name)] = singleLine(value)
 		}
-		email := strings.ToLower(emailWritten.FindString(cmp.Or(said["original-recipient"], said["final-recipient"])))
-		if strings.EqualFold(said["action"], "failed") && email != "" && len(bounces) < bouncesMax {
-			bounces = append(bounces, Bounce{email, said["status"], said["diagnostic-code"]})
+		email := strings.ToLower(emailPattern.FindString(cmp.Or(fields["original-recipient"], fields["final-recipient"])))
+		if strings.EqualFold(fields["action"], "failed") && email != "" && len(bounces) < bouncesMax {
+			bounces = append(bounces, Bounce{email, fields["status"], fields["diagnostic-code"]})
 		}
 	}
 	return bounces
@@ -56,13 +56,13 @@ func bouncesIn(report string) (bounces []Bounce) {
 
 var returnedID = regexp.MustCompile(`(?im)^message-id:\s*<.*>`)
 
-// readReturned finds the mail that a bounce sends back, in a part of its own or in the text.
-func (m *Mail) readReturned(text string) {
+// readReturnedID adds the Message-ID of the mail that a bounce returns, in its own part or in the text, to References.
+func (m *Mail) readReturnedID(text string) {
 	found := returnedID.FindString(text)
 	for _, file := range m.Files {
 		if strings.Contains(file.Media, "rfc822") {
 			found = string(returnedID.Find(file.Content))
 		}
 	}
-	m.References = append(idsIn(found), m.References...)
+	m.References = append(messageIDsIn(found), m.References...)
 }

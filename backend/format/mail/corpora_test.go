@@ -95,7 +95,7 @@ func TestNoLineOfAMailIsLost(t *testing.T) {
 			for _, line := range lines {
 				has := func(line string) bool { return strings.Contains(got, strings.ReplaceAll(compact(line), ">", "")) }
 				// enmime joins parts by "--", and misreads undeclared UTF-8.
-				if line != "--" && !has(repaired(line)) && !has(contentOf(&enmime.Part{Content: []byte(line)})) {
+				if line != "--" && !has(toUTF8(line)) && !has(contentOf(&enmime.Part{Content: []byte(line)})) {
 					return line
 				}
 			}
@@ -121,7 +121,7 @@ func TestWinmailIsUnpackedOrAttached(t *testing.T) {
 		inner, _ := readWinmail([]byte(content))
 		hasBody := inner.richText || strings.TrimSpace(inner.text+inner.page) != ""
 		if !m.Partial && (m.Text == "" && (hasBody || len(m.Files) == 0) || len(m.Files) < len(inner.files)) {
-			t.Errorf("%s loses its body or a file: %s", name, told(m))
+			t.Errorf("%s loses its body or a file: %s", name, describe(m))
 		}
 	}
 }

@@ -54,7 +54,7 @@ func (f *Forward) Inner() *Forward {
 	}
 	if f.attached != nil {
 		for _, file := range f.Files { // the pictures of this remark stay inside the attached mail
-			inner.Remark = strings.ReplaceAll(inner.Remark, pictureAt(file.Place), "")
+			inner.Remark = strings.ReplaceAll(inner.Remark, imageMarkdown(file.Place), "")
 		}
 	}
 	inner.Remark = strings.TrimSpace(f.Remark + "\n\n" + f.Header + "\n\n" + inner.Remark)
@@ -77,13 +77,13 @@ func forwardIn(subject, text string, files []File) *Forward {
 		original := slices.Clone(lines[found.end:end])
 		if marked {
 			for i := range original {
-				original[i].source = unquoted(original[i].source)
+				original[i].source = unquote(original[i].source)
 			}
 		}
 		forward := &Forward{
 			From: found.from, Subject: cmp.Or(found.subject, forwardPrefix.ReplaceAllString(subject, "")),
-			Remark: strings.TrimSpace(joined(lines[:at]) + "\n\n" + joined(lines[end:])),
-			Header: joined(lines[at:found.end]), Original: joined(original),
+			Remark: strings.TrimSpace(joinLines(lines[:at]) + "\n\n" + joinLines(lines[end:])),
+			Header: joinLines(lines[at:found.end]), Original: joinLines(original),
 		}
 		forward.Files = slices.DeleteFunc(slices.Clone(files), func(file File) bool {
 			return file.Place == "" || !strings.Contains(forward.Original, file.Place)
@@ -95,8 +95,8 @@ func forwardIn(subject, text string, files []File) *Forward {
 
 var quoteMark = regexp.MustCompile(`^(> ?| {1,4})`)
 
-// unquoted removes one level of quoting from a line.
-func unquoted(source string) string {
+// unquote removes one level of quoting from a line.
+func unquote(source string) string {
 	if strings.HasPrefix(source, ">") { // a blockquote of an HTML mail
 		return quoteMark.ReplaceAllString(source, "")
 	}

@@ -31,7 +31,7 @@ var (
 // span is a piece of a line with one format.
 type span struct {
 	text, mark, link string
-	picture          string // its File.Place
+	picture          string // the image's File.Placeholder
 }
 
 // converter writes the Markdown of an HTML mail line by line.
@@ -46,14 +46,15 @@ type converter struct {
 	last   string   // the prefix of the previous line
 }
 
-// fromHTML converts what a reader sees of a page to Markdown; "" if it cannot be parsed. Only pictures that came with the mail are shown.
+// fromHTML converts the visible content of a page to Markdown, or returns "" if it cannot be parsed. Only images that came with the
+// mail are kept.
 func fromHTML(page string, places map[string]string) string {
-	root, err := html.Parse(strings.NewReader(cut(page, pageBytesMax)))
+	root, err := html.Parse(strings.NewReader(truncate(page, pageBytesMax)))
 	if err != nil {
 		return ""
 	}
 	c := &converter{places: places}
-	c.block(root, span{}, true)
+	c.convertBlock(root, span{}, true)
 	return strings.TrimSpace(c.out.String())
 }
 
@@ -64,7 +65,7 @@ func attribute(node *html.Node, name string) string {
 	return ""
 }
 
-func (c *converter) children(node *html.Node, format span) {
+func (c *converter) convertChildren(node *html.Node, format span) {
 	number, err := strconv.ParseUint(attribute(node, "start"), 10, 24)
 	if err != nil {
 		number = 1
@@ -76,22 +77,22 @@ func (c *converter) children(node *html.Node, format span) {
 			c.add(format)
 		case child.Type != html.ElementNode || hiddenStyle.MatchString(attribute(child, "style")):
 		case child.Data == "li" && node.Data == "ol":
-			c.item(child, format, strconv.FormatUint(number, 10)+". ")
+			c.convertListItem(child, format, strconv.FormatUint(number, 10)+". ")
 			number++
 		default:
-			c.element(child, format)
+			c.convertElement(child, format)
 		}
 	}
 }
 
-func (c *converter) element(node *html.Node, format span) {
+func (c *converter) convertElement(node *html.Node, format span) {
 	switch name := node.Data; name {
 	case "head", "script", "style", "title", "template":
 	case "br":
 		c.gap = c.gap || len(c.line) == 0
 		c.endLine()
 	case "hr":
-		c.block(node, format, true)
+		c.convertBlock(node, format, true)
 		c.write("---")
 		c.gap = true
 	case "img":
@@ -102,44 +103,44 @@ func (c *converter) element(node *html.Node, format span) {
 		if address := attribute(node, "href"); linkScheme.MatchString(address) {
 			format.link = address
 		}
-		c.children(node, format)
+		c.convertChildren(node, format)
 	case "td", "th":
 		c.add(span{text: " "})
-		c.children(node, format)
+		c.convertChildren(node, format)
 	case "li":
-		c.item(node, format, "- ")
+		c.convertListItem(node, format, "- ")
 	case "blockquote":
 		c.endLine()
 		c.gap = true
-		c.nested("> ", func() { c.block(node, format, true) })
+		c.withPrefix("> ", func() { c.convertBlock(node, format, true) })
 	case "pre":
-		c.code(node)
+		c.convertPreformatted(node)
 	case "h1", "h2", "h3", "h4", "h5", "h6":
 		c.endLine()
 		c.head = strings.Repeat("#", int(name[1]-'0')) + " "
-		c.block(node, format, true)
+		c.convertBlock(node, format, true)
 		c.head = ""
 	case "p", "table", "ul", "ol", "dl":
-		c.block(node, format, true)
+		c.convertBlock(node, format, true)
 	case "div", "tr", "dt", "dd", "caption", "section", "article", "header", "footer", "address", "center", "figure", "details", "summary":
-		c.block(node, format, false)
+		c.convertBlock(node, format, false)
 	default:
 		if mark := emphasis[name]; mark != "" {
 			format.mark = mark
 		}
-		c.children(node, format)
+		c.convertChildren(node, format)
 	}
 }
 
-func (c *converter) block(node *html.Node, format span, paragraph bool) {
+func (c *converter) convertBlock(node *html.Node, format span, paragraph bool) {
 	c.endLine()
 	c.gap = c.gap || paragraph
-	c.children(node, format)
+	c.convertChildren(node, format)
 	c.endLine()
 	c.gap = c.gap || paragraph
 }
 
-func (c *converter) nested(prefix string, write func()) {
+func (c *converter) withPrefix(prefix string, write func()) {
 	if len(c.prefix) < nestingMax {
 		c.prefix = append(c.prefix, prefix)
 		defer func() { c.prefix = c.prefix[:len(c.prefix)-1] }()
@@ -147,18 +148,18 @@ func (c *converter) nested(prefix string, write func()) {
 	write()
 }
 
-func (c *converter) item(node *html.Node, format span, marker string) {
+func (c *converter) convertListItem(node *html.Node, format span, marker string) {
 	c.endLine()
 	outer := strings.Join(c.prefix, "")
-	c.nested(strings.Repeat(" ", len(marker)), func() {
+	c.withPrefix(strings.Repeat(" ", len(marker)), func() {
 		c.marker = outer + marker
-		c.block(node, format, false)
+		c.convertBlock(node, format, false)
 		c.marker = ""
 	})
 }
 
-// code writes preformatted text as a code block, in which nothing needs escaping.
-func (c *converter) code(node *html.Node) {
+// convertPreformatted writes preformatted text as a code block, in which nothing needs escaping.
+func (c *converter) convertPreformatted(node *html.Node) {
 	var text strings.Builder
 	for part := range node.Descendants() {
 		if part.Type == html.TextNode {
@@ -191,7 +192,7 @@ func (c *converter) add(next span) {
 }
 
 func (c *converter) endLine() {
-	if line := strings.TrimRightFunc(inline(c.line), unicode.IsSpace); line != "" {
+	if line := strings.TrimRightFunc(renderSpans(c.line), unicode.IsSpace); line != "" {
 		if c.head != "" && strings.HasSuffix(line, "#") { // Markdown drops the last run of # from a heading
 			line += " #"
 		}
@@ -215,8 +216,8 @@ func (c *converter) write(line string) {
 	c.gap, c.marker = false, ""
 }
 
-// inline returns the Markdown of one line. It drops a format that Markdown cannot express at its place, and never a character.
-func inline(spans []span) string {
+// renderSpans returns the Markdown of one line. It drops a format that Markdown cannot express at its place, and never a character.
+func renderSpans(spans []span) string {
 	var out, plain strings.Builder
 	markup := func(text string) {
 		before := escapeFragment(plain.String())
@@ -230,24 +231,24 @@ func inline(spans []span) string {
 		plain.Reset()
 	}
 	for len(spans) > 0 {
-		var one span
-		one, spans = firstRun(spans)
-		words := strings.TrimSpace(one.text)
-		lead, trail, _ := strings.Cut(one.text, words)
+		var current span
+		current, spans = firstRun(spans)
+		words := strings.TrimSpace(current.text)
+		lead, trail, _ := strings.Cut(current.text, words)
 		plain.WriteString(lead)
 		last, _ := utf8.DecodeLastRuneInString(words)
 		opens := out.Len()+plain.Len() == 0 || strings.HasSuffix(plain.String(), " ")
 		closes := trail != "" || len(spans) == 0 || strings.HasPrefix(spans[0].text, " ") ||
 			(unicode.IsLetter(last) || unicode.IsDigit(last)) && !strings.Contains(spans[0].text, "@") // an address would take in the mark
 		switch {
-		case one.picture != "":
-			markup(pictureAt(one.picture))
-		case words != "" && one.link != "" && words != strings.TrimPrefix(one.link, "mailto:"):
-			markup(markdown.Link(words, one.link))
-		case words != "" && one.mark == "`" && opens && !strings.Contains(words, "`"):
+		case current.picture != "":
+			markup(imageMarkdown(current.picture))
+		case words != "" && current.link != "" && words != strings.TrimPrefix(current.link, "mailto:"):
+			markup(markdown.Link(words, current.link))
+		case words != "" && current.mark == "`" && opens && !strings.Contains(words, "`"):
 			markup("`" + words + "`")
-		case words != "" && one.mark != "" && one.mark != "`" && opens && closes && !strings.Contains(words, "~") && !openAddress.MatchString(words):
-			markup(one.mark + markdown.Escape(words) + one.mark)
+		case words != "" && current.mark != "" && current.mark != "`" && opens && closes && !strings.Contains(words, "~") && !openAddress.MatchString(words):
+			markup(current.mark + markdown.Escape(words) + current.mark)
 		default:
 			plain.WriteString(words)
 		}
@@ -277,4 +278,4 @@ func escapeFragment(text string) string {
 	return lead + markdown.Escape(words) + trail
 }
 
-func pictureAt(place string) string { return "![](" + place + ")" }
+func imageMarkdown(place string) string { return "![](" + place + ")" }

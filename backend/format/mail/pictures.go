@@ -13,8 +13,8 @@ var (
 	htmlPicture     = regexp.MustCompile(`<img src="(/api/v1/[^"]*)"(?: alt="([^"]*)")?[^>]*>`)
 )
 
-// withEmbeddedPictures returns the letter's text and HTML as they are sent, and the Content-IDs of the embedded files by their
-// index. A picture that is not among the files is reduced to its description.
+// withEmbeddedPictures returns the mail's text and HTML as they are sent, and the Content-IDs of the embedded files by their index. A
+// picture that is not among the files is reduced to its description.
 func (l *Letter) withEmbeddedPictures() (text, html string, contentIDs map[int]string) {
 	contentIDs = map[int]string{}
 	html = htmlPicture.ReplaceAllStringFunc(l.HTML, func(tag string) string {

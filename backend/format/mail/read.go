@@ -1,4 +1,5 @@
-// Package mail reads what strangers' programs send, and writes mail that threads.
+// Package mail parses untrusted incoming e-mail into Markdown text and attachments, recognises replies, forwards and bounces, and
+// composes outgoing mail with threading headers.
 package mail
 
 import (
@@ -20,7 +21,7 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// Bounds of what is read. The original keeps all.
+// Limits on what is parsed. The stored original keeps everything.
 const (
 	BytesMax      = 50 << 20
 	textBytesMax  = 100 << 10
@@ -30,17 +31,17 @@ const (
 	referencesMax = 50
 )
 
-// Address is somebody who writes or is written to.
+// Address is a sender or a recipient.
 type Address struct{ Name, Email string }
 
-// File is one that came with a mail.
+// File is an attachment of a mail.
 type File struct {
 	Name, Media string
 	Content     []byte
-	Place       string // what stands for its address where the text shows it; "" for others
+	Place       string // the address under which the text embeds this image; "" for other files
 }
 
-// Mail is one that came in.
+// Mail is a parsed incoming mail.
 type Mail struct {
 	ID   string // never empty
 	From Address
@@ -50,18 +51,19 @@ type Mail struct {
 	Others     []Address // To and Cc, each once
 	Subject    string
 	Date       time.Time
-	References []string // the nearest first
+	References []string // Message-IDs, the most recent first
 	Text       string   // Markdown, with signature and history
 	Files      []File
-	// Automatic mail is never answered. Reaction is such mail that only answers another: an absence note, a bounce.
+	// Automatic mail is never answered. Reaction is automatic mail that only responds to another, such as an out-of-office reply or a
+	// bounce. NoReceipt means that no acknowledgement may be sent.
 	Automatic, Reaction, NoReceipt bool
 	Bounces                        []Bounce
 	Invitation                     sla.Span
-	// Partial says that only the original has all of it.
+	// Partial means that some content is only available in the original.
 	Partial bool
 }
 
-// Read never fails: of what is no mail, or is larger than BytesMax, it gives what the head says.
+// Read parses a mail and never fails. If the input is malformed or larger than BytesMax, it returns only the headers and sets Partial.
 func Read(raw []byte) *Mail {
 	m := &Mail{}
 	if len(raw) > BytesMax || !m.parse(raw, true) {
@@ -70,11 +72,11 @@ func Read(raw []byte) *Mail {
 		m.parse(append(contentHeaders.ReplaceAll(head, []byte("X-")), "\n\n"...), false)
 	}
 	if m.ID == "" {
-		told := []byte(m.From.Email + m.Date.UTC().String() + m.Subject + m.Text)
+		fingerprint := []byte(m.From.Email + m.Date.UTC().String() + m.Subject + m.Text)
 		if m.Partial || m.Date.IsZero() {
-			told = raw
+			fingerprint = raw
 		}
-		m.ID = fmt.Sprintf("%x@unnamed.invalid", sha256.Sum256(told))
+		m.ID = fmt.Sprintf("%x@unnamed.invalid", sha256.Sum256(fingerprint))
 	}
 	return m
 }
@@ -84,8 +86,8 @@ var (
 	mboxLine       = regexp.MustCompile(`^From +[^\s:].*\n`) // mail exported from an mbox file starts with it
 )
 
-func (m *Mail) parse(raw []byte, whole bool) (read bool) {
-	defer func() { read = recover() == nil && read }() // no mail may stop those behind it
+func (m *Mail) parse(raw []byte, withBody bool) (read bool) {
+	defer func() { read = recover() == nil && read }() // a parser panic on one mail must not block those after it
 	if bytes.Count(bytes.ToLower(raw), []byte("\ncontent-type:")) > partsMax {
 		return false
 	}
@@ -93,7 +95,7 @@ func (m *Mail) parse(raw []byte, whole bool) (read bool) {
 	if err != nil {
 		return false
 	}
-	if m.readHead(envelope); whole {
+	if m.readHeaders(envelope); withBody {
 		m.readBody(envelope)
 	}
 	m.Partial = m.Partial || m.From.Email == ""
@@ -102,19 +104,19 @@ func (m *Mail) parse(raw []byte, whole bool) (read bool) {
 
 var (
 	messageID    = regexp.MustCompile(`<([!-;=?-~]{1,250})>`)
-	emailWritten = regexp.MustCompile(`[\pL\d][\pL\d._%+'=&-]{0,63}@[\pL\d-]+(\.[\pL\d-]+)*`)
+	emailPattern = regexp.MustCompile(`[\pL\d][\pL\d._%+'=&-]{0,63}@[\pL\d-]+(\.[\pL\d-]+)*`)
 	listEntry    = regexp.MustCompile(`("(\\.|[^"\\])*"|[^,;])+`)
 )
 
-func (m *Mail) readHead(e *enmime.Envelope) {
+func (m *Mail) readHeaders(e *enmime.Envelope) {
 	header := e.Root.Header
 	lower := func(name string) string { return strings.ToLower(strings.TrimSpace(header.Get(name))) }
-	m.ID = cmp.Or(idsIn(header.Get("Message-ID"))...)
-	m.Subject = line(e.GetHeader("Subject"))
-	m.Date, _ = e.Date() // zero where there is none
+	m.ID = cmp.Or(messageIDsIn(header.Get("Message-ID"))...)
+	m.Subject = singleLine(e.GetHeader("Subject"))
+	m.Date, _ = e.Date() // zero if there is no date
 	m.From = cmp.Or(Addresses(header.Get("From"))...)
 	m.Others = Addresses(strings.Join(slices.Concat(header.Values("To"), header.Values("Cc")), ","))
-	m.References = idsIn(header.Get("References") + header.Get("In-Reply-To"))
+	m.References = messageIDsIn(header.Get("References") + header.Get("In-Reply-To"))
 	sender, _, _ := strings.Cut(m.From.Email, "@")
 	submitted := lower("Auto-Submitted")
 	m.Reaction = strings.HasPrefix(submitted, "auto-replied") || lower("Return-Path") == "<>" || lower("Precedence") == "auto_reply" ||
@@ -131,8 +133,8 @@ func (m *Mail) readHead(e *enmime.Envelope) {
 var noReply = regexp.MustCompile(`^(no|do[-_.]?not)[-_.]?reply\b`)
 
 func (m *Mail) readOnBehalfOf(header textproto.MIMEHeader, listed bool) {
-	among := func(all []Address, one Address) bool {
-		return slices.ContainsFunc(all, func(other Address) bool { return other.Email == one.Email })
+	among := func(all []Address, address Address) bool {
+		return slices.ContainsFunc(all, func(other Address) bool { return other.Email == address.Email })
 	}
 	original, replyTo := cmp.Or(Addresses(header.Get("X-Original-From"))...), Addresses(header.Get("Reply-To"))
 	switch {
@@ -145,55 +147,58 @@ func (m *Mail) readOnBehalfOf(header textproto.MIMEHeader, listed bool) {
 	}
 }
 
-// idsIn gives the Message-IDs of a text, the last first.
-func idsIn(text string) (ids []string) {
+// messageIDsIn returns the Message-IDs in a text, the last first.
+func messageIDsIn(text string) (ids []string) {
 	for _, found := range slices.Backward(messageID.FindAllStringSubmatch(text, -1)) {
 		ids = append(ids, found[1])
 	}
 	return ids[:min(len(ids), referencesMax)]
 }
 
-// Addresses reads a list entry by entry, so that a bad one costs only itself. Each comes once, in small letters.
+// Addresses parses an address list entry by entry, so that a bad entry does not affect the others. Addresses are returned once each, in
+// lower case.
 func Addresses(list string) (all []Address) {
 	seen := map[string]bool{"": true}
-	for _, entry := range listEntry.FindAllString(repaired(list), -1) {
+	for _, entry := range listEntry.FindAllString(toUTF8(list), -1) {
 		name, rest, bracketed := strings.Cut(entry, "<")
 		if !bracketed {
 			name, rest = "", entry
 		}
-		one := Address{Name: enmime.DecodeRFC2047(name), Email: emailWritten.FindString(rest)}
+		address := Address{Name: enmime.DecodeRFC2047(name), Email: emailPattern.FindString(rest)}
 		if parsed, err := rfc5322.ParseAddress(entry); err == nil {
-			one = Address{enmime.DecodeRFC2047(parsed.Name), parsed.Address}
+			address = Address{enmime.DecodeRFC2047(parsed.Name), parsed.Address}
 		}
-		one = Address{line(strings.Trim(one.Name, ` "*\`)), strings.ToLower(line(one.Email))}
-		if !seen[one.Email] {
-			seen[one.Email] = true
-			all = append(all, one)
+		address = Address{singleLine(strings.Trim(address.Name, ` "*\`)), strings.ToLower(singleLine(address.Email))}
+		if !seen[address.Email] {
+			seen[address.Email] = true
+			all = append(all, address)
 		}
 	}
 	return all
 }
 
-// Domain gives what stands behind the @ of an address.
+// Domain returns the part of an address after the @, in lower case.
 func Domain(address string) string {
 	return strings.ToLower(address[strings.LastIndex(address, "@")+1:])
 }
 
-// repaired reads what is no UTF-8 as Windows writes it in the West.
-func repaired(text string) string {
+// toUTF8 decodes invalid UTF-8 as Windows-1252 and removes NUL characters.
+func toUTF8(text string) string {
 	if !utf8.ValidString(text) {
-		text, _ = charmap.Windows1252.NewDecoder().String(text) // it knows every byte
+		text, _ = charmap.Windows1252.NewDecoder().String(text) // the decoder accepts every byte
 	}
 	return strings.ReplaceAll(text, "\x00", "")
 }
 
-func line(text string) string {
-	return cut(strings.Join(strings.Fields(repaired(text)), " "), lineBytesMax)
+// singleLine collapses white space and truncates the text to lineBytesMax.
+func singleLine(text string) string {
+	return truncate(strings.Join(strings.Fields(toUTF8(text)), " "), lineBytesMax)
 }
 
-func cut(text string, most int) string {
-	if len(text) <= most {
+// truncate cuts a text to at most the given number of bytes and marks the cut with an ellipsis.
+func truncate(text string, bytesMax int) string {
+	if len(text) <= bytesMax {
 		return text
 	}
-	return strings.ToValidUTF8(text[:most], "") + "…"
+	return strings.ToValidUTF8(text[:bytesMax], "") + "…"
 }

@@ -21,8 +21,8 @@ func sample(t testing.TB, number string) []byte {
 	return raw
 }
 
-// told gives all that was read, in a form that tests can look through.
-func told(m *Mail) string {
+// describe renders everything that was parsed as text that tests can search.
+func describe(m *Mail) string {
 	said, _ := m.Said(len(m.References) > 0)
 	var files []string
 	for _, f := range m.Files {
@@ -51,7 +51,7 @@ func TestTheSamples(t *testing.T) {
 	} {
 		raw := sample(t, number)
 		for _, saved := range [][]byte{raw, bytes.ReplaceAll(raw, []byte("\r\n"), []byte("\n"))} {
-			got := told(Read(saved))
+			got := describe(Read(saved))
 			for _, want := range append(wanted, "partial false") {
 				if !strings.Contains(got, want) {
 					t.Errorf("%s lacks %q: %s", number, want, got)
@@ -79,7 +79,7 @@ func TestMailAsProgramsSendIt(t *testing.T) {
 		"From: MAILER-DAEMON <>\n\nNo such user":                                                   "|No such user| [] refers [] automatic true",
 		"\x00\x01 no mail":                                                                         "partial true",
 	} {
-		if got := told(Read([]byte(raw))); !strings.Contains(got, want) {
+		if got := describe(Read([]byte(raw))); !strings.Contains(got, want) {
 			t.Errorf("%.200q lacks %q: %.300s", raw, want, got)
 		}
 	}
@@ -101,8 +101,8 @@ func FuzzRead(f *testing.F) {
 	f.Fuzz(func(t *testing.T, raw []byte) {
 		readWinmail(raw)
 		propertyIn(raw, propertyPage)
-		if m := Read(raw); m.ID == "" || !utf8.ValidString(told(m)) {
-			t.Errorf("%q", told(m))
+		if m := Read(raw); m.ID == "" || !utf8.ValidString(describe(m)) {
+			t.Errorf("%q", describe(m))
 		}
 	})
 }

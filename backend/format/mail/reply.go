@@ -10,9 +10,10 @@ const signatureLinesMax = 12
 
 var deviceSignature = regexp.MustCompile(`^(Sent from my [\pL\d ]{1,30}|Von meinem [\pL\d ]{1,30} gesendet\.?)$`)
 
-// Said splits a reply into what its sender wrote, and the signature and earlier mails below it. Together they are the whole text.
-// Answers between or below quoted lines count as written. A first mail and a forward are not split: what they quote is new to the ticket.
-func (m *Mail) Said(reply bool) (said, below string) {
+// SplitReply splits a reply into what its sender wrote, and the signature and earlier mails below it. Together they are the whole text.
+// Answers between or below quoted lines count as written. A first mail and a forward are not split, because what they quote is new to
+// the ticket.
+func (m *Mail) Said(reply bool) (written, below string) {
 	if !reply || forwardPrefix.MatchString(m.Subject) {
 		return m.Text, ""
 	}
@@ -20,10 +21,10 @@ func (m *Mail) Said(reply bool) (said, below string) {
 	history := markHistory(lines)
 	end := endOfAnswer(lines, history, len(lines))
 	end = endOfAnswer(lines, history, signatureStart(lines, history, end))
-	if said = joined(lines[:end]); said == "" {
+	if written = joinLines(lines[:end]); written == "" {
 		return m.Text, ""
 	}
-	return said, joined(lines[end:])
+	return written, joinLines(lines[end:])
 }
 
 // markHistory reports for each line whether it belongs to an earlier mail or its attribution.
@@ -80,7 +81,7 @@ func signatureStart(lines []textLine, history []bool, end int) int {
 	return start
 }
 
-var numberWritten = regexp.MustCompile(`\b([A-Z]{2,4}-)?[A-Z][A-Z0-9]{1,7}-\d{5,}\b`)
+var ticketNumberPattern = regexp.MustCompile(`\b([A-Z]{2,4}-)?[A-Z][A-Z0-9]{1,7}-\d{5,}\b`)
 
-// NumberIn gives the first number of a ticket in a text, which may lack the letters of its kind; "": there is none.
-func NumberIn(text string) string { return numberWritten.FindString(text) }
+// NumberIn returns the first ticket number in a text, with or without its kind prefix, or "".
+func NumberIn(text string) string { return ticketNumberPattern.FindString(text) }

@@ -23,7 +23,7 @@ func textOf(part *enmime.Part, places map[string]string) string {
 	case isText(part) && part.ContentType == "text/html":
 		return fromHTML(contentOf(part), places)
 	case isText(part):
-		return fromPlain(unflowed(part))
+		return fromPlain(unwrapFlowed(part))
 	}
 	var texts []string
 	for child := part.FirstChild; child != nil; child = child.NextSibling {
@@ -48,28 +48,28 @@ func textOf(part *enmime.Part, places map[string]string) string {
 func contentOf(part *enmime.Part) string {
 	if !strings.EqualFold(part.Charset, "utf-8") {
 		if sent, err := charmap.Windows1252.NewEncoder().Bytes(part.Content); err == nil && utf8.Valid(sent) {
-			return repaired(string(sent))
+			return toUTF8(string(sent))
 		}
 	}
-	return repaired(string(part.Content))
+	return toUTF8(string(part.Content))
 }
 
 func fromPlain(text string) string {
-	return strings.TrimSpace(markdown.Escape(cut(repaired(text), 2*textBytesMax)))
+	return strings.TrimSpace(markdown.Escape(truncate(toUTF8(text), 2*textBytesMax)))
 }
 
-// unflowed joins the lines that only the sender's client wrapped (RFC 3676).
-func unflowed(part *enmime.Part) string {
+// unwrapFlowed joins the lines that only the sender's client wrapped (RFC 3676).
+func unwrapFlowed(part *enmime.Part) string {
 	_, parameters, _ := mime.ParseMediaType(part.Header.Get("Content-Type")) // a malformed one has no parameters
 	if !strings.EqualFold(parameters["format"], "flowed") {
 		return contentOf(part)
 	}
 	var out strings.Builder
 	continues, depth := false, 0
-	for one := range strings.Lines(contentOf(part)) {
-		one = strings.TrimRight(one, "\r\n")
-		words := strings.TrimLeft(one, ">")
-		marks := one[:len(one)-len(words)]
+	for source := range strings.Lines(contentOf(part)) {
+		source = strings.TrimRight(source, "\r\n")
+		words := strings.TrimLeft(source, ">")
+		marks := source[:len(source)-len(words)]
 		words = strings.TrimPrefix(words, " ")
 		if !continues || len(marks) != depth || words == "-- " {
 			out.WriteString("\n" + marks + " "[:min(len(marks), 1)])

@@ -72,7 +72,7 @@ func TestAllTextPartsAreRead(t *testing.T) {
 	} {
 		m := mailWith("x", c.media, c.body)
 		if said, _ := m.Said(true); said != c.want || len(m.Files) > 0 {
-			t.Errorf("%q is read as %s", c.body, told(m))
+			t.Errorf("%q is read as %s", c.body, describe(m))
 		}
 	}
 }

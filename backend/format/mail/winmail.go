@@ -10,7 +10,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 )
 
-// What is read of MS-OXTNEF: attributes, and properties within two of them.
+// The parts of MS-OXTNEF that are read: attributes, and the MAPI properties within two of them.
 const (
 	winmailSignature        = 0x223E9F78
 	attributeBody           = 0x800C
@@ -32,7 +32,7 @@ type winmail struct {
 	files      []File
 }
 
-// cursor takes bytes off a file. Behind its end it gives nothing, and is short.
+// cursor reads from a byte slice. Reading past the end returns nothing and sets short.
 type cursor struct {
 	rest  []byte
 	short bool
@@ -45,35 +45,36 @@ func (c *cursor) take(size uint64) (taken []byte) {
 	return taken
 }
 
-func (c *cursor) number(size uint64) uint64 {
+// readUint reads a little-endian integer of size bytes.
+func (c *cursor) readUint(size uint64) uint64 {
 	var whole [8]byte
 	copy(whole[:], c.take(size))
 	return binary.LittleEndian.Uint64(whole[:])
 }
 
-// padded takes what stands behind its length, and what fills it up to four bytes.
-func (c *cursor) padded() []byte {
-	size := c.number(4)
+// readPadded reads a length-prefixed value and skips its padding to a multiple of four bytes.
+func (c *cursor) readPadded() []byte {
+	size := c.readUint(4)
 	defer c.take(-size % 4)
 	return c.take(size)
 }
 
-// readWinmail is false where anything in the file would be lost.
-func readWinmail(raw []byte) (w winmail, whole bool) {
+// readWinmail unpacks a winmail.dat. complete is false if anything in the file would be lost.
+func readWinmail(raw []byte) (w winmail, complete bool) {
 	c := &cursor{rest: raw}
-	if c.number(4) != winmailSignature {
+	if c.readUint(4) != winmailSignature {
 		return w, false
 	}
 	c.take(2)
 	file := &File{}
 	for len(c.rest) > 2 && !c.short && len(w.files) <= filesMax {
 		c.take(1)
-		attribute := c.number(4) & 0xFFFF
-		content := c.take(c.number(4))
+		attribute := c.readUint(4) & 0xFFFF
+		content := c.take(c.readUint(4))
 		c.take(2)
 		switch attribute {
 		case attributeBody:
-			w.text = repaired(string(content))
+			w.text = toUTF8(string(content))
 		case attributeProperties:
 			w.text, w.page = cmp.Or(propertyIn(content, propertyText), w.text), propertyIn(content, propertyPage)
 			w.richText = propertyIn(content, propertyRichText) != ""
@@ -81,7 +82,7 @@ func readWinmail(raw []byte) (w winmail, whole bool) {
 			w.files = append(w.files, File{})
 			file = &w.files[len(w.files)-1]
 		case attributeFileName:
-			file.Name = cmp.Or(file.Name, repaired(string(content)))
+			file.Name = cmp.Or(file.Name, toUTF8(string(content)))
 		case attributeFileProperties:
 			file.Name = cmp.Or(propertyIn(content, propertyLongName), file.Name)
 		case attributeFileContent:
@@ -92,32 +93,33 @@ func readWinmail(raw []byte) (w winmail, whole bool) {
 	return w, !c.short && !slices.ContainsFunc(w.files, func(f File) bool { return f.Content == nil })
 }
 
-// propertyIn gives a text of a list of MAPI properties; "" where it is not there.
+// propertyIn returns a text property from a list of MAPI properties, or "" if it is absent.
 func propertyIn(list []byte, wanted uint64) string {
 	const several, named, wide = 0x1000, 0x8000, 0x1F
 	fixed := map[uint64]uint64{2: 4, 3: 4, 4: 4, 0xA: 4, 0xB: 4, 5: 8, 6: 8, 7: 8, 0x14: 8, 0x40: 8, 0x48: 16}
 	c := &cursor{rest: list}
 	for c.take(4); !c.short; {
-		sort, id := c.number(2), c.number(2)
+		propertyType, id := c.readUint(2), c.readUint(2)
 		if id >= named {
-			if c.take(16); c.number(4) == 0 {
+			if c.take(16); c.readUint(4) == 0 {
 				c.take(4)
 			} else {
-				c.padded()
+				c.readPadded()
 			}
 		}
-		count, size := uint64(1), fixed[sort&^several]
-		if size == 0 || sort&several != 0 {
-			count = c.number(4)
+		count, size := uint64(1), fixed[propertyType&^several]
+		if size == 0 || propertyType&several != 0 {
+			count = c.readUint(4)
 		}
 		c.take(count * size)
 		for ; size == 0 && count > 0 && !c.short; count-- {
-			value := c.padded()
-			if id == wanted && sort == wide {
-				value, _ = unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM).NewDecoder().Bytes(value) // it replaces what it cannot read
+			value := c.readPadded()
+			if id == wanted && propertyType == wide {
+				// the decoder replaces invalid input
+				value, _ = unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM).NewDecoder().Bytes(value)
 			}
 			if id == wanted {
-				return repaired(string(value))
+				return toUTF8(string(value))
 			}
 		}
 	}

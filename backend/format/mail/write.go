@@ -17,22 +17,22 @@ const (
 	AutoReplied = "auto-replied"
 )
 
-// Letter is a mail that goes out.
+// Outgoing is a mail to be sent.
 type Letter struct {
 	ID         string
 	From, To   Address
 	Subject    string
 	Date       time.Time
 	References []string // the oldest first
-	Submitted  string   // "": a person wrote it
+	Submitted  string   // the Auto-Submitted header; "" if a person wrote the mail
 	Text, HTML string
-	Files      []File // one whose Place ends the address of a picture in HTML is embedded there
+	Files      []File // a file is embedded where the address of an image in HTML ends with its Placeholder
 }
 
-// Bytes gives it as a server takes it.
+// Bytes encodes the mail as a MIME message.
 func (l *Letter) Bytes() ([]byte, error) {
 	text, html, contentIDs := l.withEmbeddedPictures()
-	b := enmime.Builder().From(line(l.From.Name), l.From.Email).To(line(l.To.Name), l.To.Email).Subject(line(l.Subject)).Date(l.Date)
+	b := enmime.Builder().From(singleLine(l.From.Name), l.From.Email).To(singleLine(l.To.Name), l.To.Email).Subject(singleLine(l.Subject)).Date(l.Date)
 	b = b.Header("Message-ID", "<"+l.ID+">").Header("X-Auto-Response-Suppress", "OOF, AutoReply").Text([]byte(text))
 	if html != "" {
 		b = b.HTML([]byte(html))
@@ -59,12 +59,12 @@ func (l *Letter) Bytes() ([]byte, error) {
 	return out.Bytes(), err
 }
 
-// IDOf gives the Message-ID of a delivery about a record, the same at every try and on every node.
+// MessageID returns the Message-ID for a delivery about a record. It is the same for every attempt and on every node.
 func IDOf(number string, delivery uuid.UUID, from string) string {
 	return cmp.Or(number, "notice") + "." + delivery.String() + "@" + Domain(from)
 }
 
-// DeliveryIn gives the delivery that a Message-ID names; zero for those of others.
+// DeliveryIn returns the delivery id in one of Holdfast's Message-IDs, or zero for any other.
 func DeliveryIn(id string) uuid.UUID {
 	own, _, _ := strings.Cut(id, "@")
 	delivery, err := uuid.Parse(strings.TrimPrefix(path.Ext(own), "."))

@@ -12,21 +12,24 @@ import (
 	rendered "github.com/yuin/goldmark/renderer/html"
 )
 
-var ownPicture = regexp.MustCompile(`^/api/v1/(manual/pictures/[a-z-]+\.png|blobs/[0-9a-f]{64}|records/[0-9a-f-]{36}/attachments/[0-9a-f-]{36}/content)$`)
+var localImagePath = regexp.MustCompile(`^/api/v1/(manual/pictures/[a-z-]+\.png|blobs/[0-9a-f]{64}|records/[0-9a-f-]{36}/attachments/[0-9a-f-]{36}/content)$`)
 
-// Renderer is safe for concurrent use.
+// Renderer converts Markdown to sanitised HTML. It is safe for concurrent use.
 type Renderer struct {
 	markdown goldmark.Markdown
 	policy   *bluemonday.Policy
 }
 
-// New makes a renderer for GitHub-flavoured Markdown. Raw HTML is dropped, images are shown only when they are blobs of this device.
-func New() *Renderer { return with() }
+// New returns a renderer for GitHub-flavoured Markdown. Raw HTML is dropped, and only images served by this device's API are shown.
+func New() *Renderer { return newRenderer() }
 
-// NewForRecords makes one for what people type into records: where they begin a new line, a new line begins. Files are laid out in lines that mean nothing.
-func NewForRecords() *Renderer { return with(goldmark.WithRendererOptions(rendered.WithHardWraps())) }
+// NewForRecords returns a renderer for text typed into records, in which every line break is kept. In Markdown files, line breaks are
+// only layout.
+func NewForRecords() *Renderer {
+	return newRenderer(goldmark.WithRendererOptions(rendered.WithHardWraps()))
+}
 
-func with(options ...goldmark.Option) *Renderer {
+func newRenderer(options ...goldmark.Option) *Renderer {
 	policy := bluemonday.NewPolicy()
 	policy.AllowElements("h1", "h2", "h3", "h4", "h5", "h6", "p", "br", "hr", "strong", "em", "del", "code", "pre", "blockquote")
 	policy.AllowLists()
@@ -39,13 +42,13 @@ func with(options ...goldmark.Option) *Renderer {
 	policy.AllowAttrs("alt").OnElements("img")
 	policy.RequireNoReferrerOnLinks(true)
 	policy.AddTargetBlankToFullyQualifiedLinks(true)
-	policy.AllowAttrs("src").Matching(ownPicture).OnElements("img")
+	policy.AllowAttrs("src").Matching(localImagePath).OnElements("img")
 	policy.AllowAttrs("checked", "disabled").OnElements("input")
 	policy.AllowAttrs("type").Matching(regexp.MustCompile(`^checkbox$`)).OnElements("input")
 	return &Renderer{markdown: goldmark.New(append(options, goldmark.WithExtensions(extension.GFM))...), policy: policy}
 }
 
-// HTML renders the text. Text that cannot be rendered is shown as it is, escaped.
+// HTML renders the text. Text that cannot be rendered is returned escaped.
 func (r *Renderer) HTML(text string) string {
 	var out bytes.Buffer
 	if err := r.markdown.Convert([]byte(text), &out); err != nil {

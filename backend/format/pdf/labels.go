@@ -8,16 +8,16 @@ import (
 	"codeberg.org/go-pdf/fpdf"
 )
 
-// Sheet is a page of labels that stick, as shops sell them. Lengths are millimetres.
+// Sheet is a commercial sheet of adhesive labels. Lengths are in millimetres.
 type Sheet struct {
-	Key           string // its maker's number
+	Key           string // the manufacturer's product number
 	Across, Down  int
 	Width, Height float64 // of a label
 	Left, Top     float64 // of the first label
-	Step          float64 // from one label to the next beside it; below each other they touch
+	Step          float64 // horizontal distance from one label to the next; vertically they touch
 }
 
-// Sheets are those that can be printed on, the smallest labels first. All are A4.
+// Sheets returns the supported sheets, the smallest labels first. All are A4.
 func Sheets() []Sheet {
 	return []Sheet{
 		{Key: "L4731", Across: 7, Down: 27, Width: 25.4, Height: 10, Left: 8.5, Top: 13.5, Step: 27.9},
@@ -27,24 +27,25 @@ func Sheets() []Sheet {
 	}
 }
 
-// Label is what sticks on a thing: a code to scan, which people can read too, and what it is.
+// Label is an asset label: a code that is printed both scannable and readable, and a name.
 type Label struct {
 	Code string
 	Name string
 }
 
 const (
-	labelEdge    = 1.5  // printers miss a millimetre
-	barsFrom     = 20.0 // labels this high have bars below the square code
-	barsHigh     = 9.0
-	barMin       = 0.19 // of one bar: narrower ones are not read by usual scanners
-	quietModules = 2    // of white around a square code, beside the edge of the label
+	labelEdge             = 1.5  // printers can be off by a millimetre
+	barcodeLabelHeightMin = 20.0 // labels at least this high get a barcode below the QR code
+	barcodeHeight         = 9.0
+	barWidthMin           = 0.19 // common scanners cannot read narrower bars
+	quietModules          = 2    // the QR code's quiet zone, in addition to the label's edge
 )
 
-// Labels writes labels on sheets. The first comes at a place counted from 0, so that a sheet that was begun can be used up.
+// Labels lays labels out on sheets. first is the position of the first label, counted from 0, so that a partly used sheet can be
+// finished.
 func Labels(letter Letter, sheet Sheet, first int, labels []Label) (*Paper, error) {
 	pdf := fpdf.New("P", "mm", "A4", "")
-	p := &Paper{pdf: pdf, letter: letter, widths: map[string]float64{}, textSize: usualTextSize}
+	p := &Paper{pdf: pdf, options: letter, widths: map[string]float64{}, textSize: defaultTextSize}
 	pdf.SetMargins(0, 0, 0)
 	pdf.SetAutoPageBreak(false, 0)
 	pdf.SetCellMargin(0)
@@ -61,25 +62,25 @@ func Labels(letter Letter, sheet Sheet, first int, labels []Label) (*Paper, erro
 		at %= each
 		x := sheet.Left + float64(at%sheet.Across)*sheet.Step
 		y := sheet.Top + float64(at/sheet.Across)*sheet.Height
-		if err := p.label(x, y, &sheet, label); err != nil {
+		if err := p.drawLabel(x, y, &sheet, label); err != nil {
 			return nil, err
 		}
 	}
 	return p, nil
 }
 
-func (p *Paper) label(x, y float64, sheet *Sheet, label Label) error {
+func (p *Paper) drawLabel(x, y float64, sheet *Sheet, label Label) error {
 	x, y = x+labelEdge, y+labelEdge
 	width, height := sheet.Width-2*labelEdge, sheet.Height-2*labelEdge
 	square := height
-	bars := barsOf(label.Code, width)
-	if sheet.Height < barsFrom {
+	bars := encodeBarcode(label.Code, width)
+	if sheet.Height < barcodeLabelHeightMin {
 		bars = nil
 	}
 	if bars != nil {
-		square -= barsHigh + 1
+		square -= barcodeHeight + 1
 	}
-	if err := p.square(x, y, square, label.Code); err != nil {
+	if err := p.drawQRCode(x, y, square, label.Code); err != nil {
 		return err
 	}
 	beside := x + square + 1.5
@@ -89,11 +90,11 @@ func (p *Paper) label(x, y float64, sheet *Sheet, label Label) error {
 	for p.width(code) > room && code.size > 4 {
 		code.size -= 0.5
 	}
-	code.text = p.fitting(code, room)
+	code.text = p.truncate(code, room)
 	high := size * pointMM * lineFactor
 	p.draw(beside, y, high, []run{code})
 	small := run{size: max(size*0.75, 4)}
-	lines := p.broken([]run{{text: label.Name, size: small.size}}, room)
+	lines := p.wrap([]run{{text: label.Name, size: small.size}}, room)
 	step := small.size * pointMM * 1.2
 	for i, line := range lines {
 		if top := y + high + float64(i)*step; top+step <= y+square+0.2 {
@@ -101,13 +102,13 @@ func (p *Paper) label(x, y float64, sheet *Sheet, label Label) error {
 		}
 	}
 	if bars != nil {
-		p.bars(x, y+height-barsHigh, width, bars)
+		p.drawBarcode(x, y+height-barcodeHeight, width, bars)
 	}
 	return nil
 }
 
-// square draws a QR code, which telephones read.
-func (p *Paper) square(x, y, side float64, text string) error {
+// drawQRCode draws a QR code, for phones.
+func (p *Paper) drawQRCode(x, y, side float64, text string) error {
 	code, err := qr.Encode(text, qr.M)
 	if err != nil {
 		return err
@@ -129,16 +130,17 @@ func (p *Paper) square(x, y, side float64, text string) error {
 	return nil
 }
 
-// barsOf gives the bars of a code (Code 128), which hand scanners read; nil where they do not fit: such a label has the square alone.
-func barsOf(text string, width float64) barcode.Barcode {
+// encodeBarcode returns the Code 128 barcode for handheld scanners, or nil if it does not fit the width. The label then has only the QR
+// code.
+func encodeBarcode(text string, width float64) barcode.Barcode {
 	bars, err := code128.Encode(text)
-	if err != nil || width/float64(bars.Bounds().Dx()) < barMin {
+	if err != nil || width/float64(bars.Bounds().Dx()) < barWidthMin {
 		return nil
 	}
 	return bars
 }
 
-func (p *Paper) bars(x, y, width float64, bars barcode.Barcode) {
+func (p *Paper) drawBarcode(x, y, width float64, bars barcode.Barcode) {
 	count := bars.Bounds().Dx()
 	module := min(width/float64(count), 0.4)
 	p.pdf.SetFillColor(0, 0, 0)
@@ -148,7 +150,7 @@ func (p *Paper) bars(x, y, width float64, bars barcode.Barcode) {
 			to++
 		}
 		if to > from {
-			p.pdf.Rect(x+float64(from)*module, y, float64(to-from)*module, barsHigh, "F")
+			p.pdf.Rect(x+float64(from)*module, y, float64(to-from)*module, barcodeHeight, "F")
 			from = to
 		}
 	}

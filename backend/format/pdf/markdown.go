@@ -17,62 +17,63 @@ import (
 
 var markdown = goldmark.New(goldmark.WithExtensions(extension.GFM))
 
-// Markdown writes a text as people see it. With breaks, a new line in the source is one on paper, as in what people type into records.
+// Markdown renders Markdown. If breaks is true, every line break in the source is kept, as for text typed into records.
 func (p *Paper) Markdown(source string, breaks bool) {
-	m := marked{p, []byte(source), breaks}
-	m.blocks(markdown.Parser().Parse(text.NewReader(m.source)))
+	m := markdownWriter{p, []byte(source), breaks}
+	m.writeBlocks(markdown.Parser().Parse(text.NewReader(m.source)))
 }
 
-type marked struct {
+// markdownWriter draws the syntax tree of one Markdown text.
+type markdownWriter struct {
 	*Paper
 	source []byte
 	breaks bool
 }
 
-func (m *marked) blocks(parent ast.Node) {
+func (m *markdownWriter) writeBlocks(parent ast.Node) {
 	for node := parent.FirstChild(); node != nil; node = node.NextSibling() {
-		m.block(node)
+		m.writeBlock(node)
 	}
 }
 
 var headingSizes = []float64{14, 12, 10.5}
 
-func (m *marked) block(node ast.Node) {
+func (m *markdownWriter) writeBlock(node ast.Node) {
 	switch node := node.(type) {
 	case *ast.Heading:
 		size := headingSizes[min(node.Level, len(headingSizes))-1]
-		m.heading(plainText(m.inline(node, run{})), size)
+		m.writeHeading(plainText(m.inlineRuns(node, run{})), size)
 	case *ast.Paragraph, *ast.TextBlock:
-		m.paragraph(m.inline(node, run{}))
+		m.writeParagraph(m.inlineRuns(node, run{}))
 		if node.Kind() == ast.KindParagraph {
-			m.gap(blockGap)
+			m.advance(blockGap)
 		}
 	case *ast.List:
-		m.list(node)
+		m.writeList(node)
 	case *ast.FencedCodeBlock, *ast.CodeBlock:
-		m.code(node)
+		m.writeCode(node)
 	case *ast.Blockquote:
-		m.indented(5, func() { m.blocks(node) })
+		m.indented(5, func() { m.writeBlocks(node) })
 	case *ast.ThematicBreak:
-		m.need(4)
-		m.gap(1)
-		m.ruler()
-		m.gap(3)
+		m.ensureSpace(4)
+		m.advance(1)
+		m.drawRule()
+		m.advance(3)
 	case *tables.Table:
-		m.table(node)
-	case *ast.HTMLBlock: // never shown anywhere
+		m.writeTable(node)
+	case *ast.HTMLBlock: // raw HTML is never shown
 	default:
-		m.blocks(node)
+		m.writeBlocks(node)
 	}
 }
 
-func (m *marked) indented(by float64, write func()) {
+func (m *markdownWriter) indented(by float64, write func()) {
 	m.left += by
 	write()
 	m.left -= by
 }
 
-func (m *marked) list(list *ast.List) {
+func (m *markdownWriter) writeList(list *ast.List) {
 	number := list.Start
 	for item := list.FirstChild(); item != nil; item = item.NextSibling() {
 		mark := "•"
@@ -81,16 +82,16 @@ func (m *marked) list(list *ast.List) {
 			number++
 		}
 		height := m.textSize * pointMM * lineFactor
-		m.need(height)
-		m.draw(m.left+1, m.pdf.GetY(), height, []run{{text: mark, colour: quiet}})
-		m.indented(7, func() { m.blocks(item) })
+		m.ensureSpace(height)
+		m.draw(m.left+1, m.pdf.GetY(), height, []run{{text: mark, colour: muted}})
+		m.indented(7, func() { m.writeBlocks(item) })
 	}
 	if list.Parent().Kind() != ast.KindListItem {
-		m.gap(blockGap)
+		m.advance(blockGap)
 	}
 }
 
-func (m *marked) code(node ast.Node) {
+func (m *markdownWriter) writeCode(node ast.Node) {
 	var code strings.Builder
 	for i := range node.Lines().Len() {
 		segment := node.Lines().At(i)
@@ -98,24 +99,24 @@ func (m *marked) code(node ast.Node) {
 	}
 	height := m.textSize * pointMM * lineFactor
 	m.left += 2
-	lines := m.broken([]run{{text: strings.TrimRight(strings.ReplaceAll(code.String(), "\t", "    "), "\n"), style: mono}}, m.room()-2)
+	lines := m.wrap([]run{{text: strings.TrimRight(strings.ReplaceAll(code.String(), "\t", "    "), "\n"), style: mono}}, m.availableWidth()-2)
 	for _, line := range lines {
-		m.need(height)
+		m.ensureSpace(height)
 		m.pdf.SetFillColor(shade.r, shade.g, shade.b)
-		m.pdf.Rect(m.left-2, m.pdf.GetY(), m.room()+2, height, "F")
+		m.pdf.Rect(m.left-2, m.pdf.GetY(), m.availableWidth()+2, height, "F")
 		m.draw(m.left, m.pdf.GetY(), height, line)
-		m.gap(height)
+		m.advance(height)
 	}
 	m.left -= 2
-	m.gap(blockGap)
+	m.advance(blockGap)
 }
 
-func (m *marked) table(node *tables.Table) {
+func (m *markdownWriter) writeTable(node *tables.Table) {
 	var table Table
 	for row := node.FirstChild(); row != nil; row = row.NextSibling() {
 		var cells []string
 		for cell := row.FirstChild(); cell != nil; cell = cell.NextSibling() {
-			cells = append(cells, plainText(m.inline(cell, run{})))
+			cells = append(cells, plainText(m.inlineRuns(cell, run{})))
 		}
 		if row.Kind() == tables.KindTableHeader {
 			table.Headings = cells
@@ -126,33 +127,33 @@ func (m *marked) table(node *tables.Table) {
 	m.Table(table)
 }
 
-// inline gives the runs of a block's text; as is how they look until something within says otherwise.
-func (m *marked) inline(parent ast.Node, as run) []run {
+// inlineRuns returns the styled runs of a block's text. base is the style that nested markup modifies.
+func (m *markdownWriter) inlineRuns(parent ast.Node, base run) []run {
 	var runs []run
-	say := func(words string, look run) {
+	emit := func(words string, look run) {
 		look.text = words
 		runs = append(runs, look)
 	}
 	for node := parent.FirstChild(); node != nil; node = node.NextSibling() {
-		look := as
+		look := base
 		switch node := node.(type) {
 		case *ast.Text:
-			say(m.textOf(node), look)
+			emit(m.textOf(node), look)
 			if node.HardLineBreak() || node.SoftLineBreak() && m.breaks {
-				say("\n", look)
+				emit("\n", look)
 			} else if node.SoftLineBreak() {
-				say(" ", look)
+				emit(" ", look)
 			}
 			continue
 		case *ast.String:
-			say(string(node.Value), look)
+			emit(string(node.Value), look)
 			continue
 		case *ast.AutoLink:
 			look.link, look.colour = string(node.URL(m.source)), accent
-			say(string(node.Label(m.source)), look)
+			emit(string(node.Label(m.source)), look)
 			continue
 		case *tables.TaskCheckBox:
-			say(map[bool]string{true: "☑ ", false: "☐ "}[node.IsChecked], look)
+			emit(map[bool]string{true: "☑ ", false: "☐ "}[node.IsChecked], look)
 			continue
 		case *ast.RawHTML:
 			continue
@@ -165,13 +166,13 @@ func (m *marked) inline(parent ast.Node, as run) []run {
 		case *tables.Strikethrough:
 			look.struck = true
 		}
-		runs = append(runs, m.inline(node, look)...)
+		runs = append(runs, m.inlineRuns(node, look)...)
 	}
 	return runs
 }
 
 // textOf resolves backslash escapes and character references, as the HTML renderer does outside code.
-func (m *marked) textOf(node *ast.Text) string {
+func (m *markdownWriter) textOf(node *ast.Text) string {
 	source := node.Segment.Value(m.source)
 	if node.IsRaw() || !bytes.ContainsAny(source, `\&`) {
 		return string(source)

@@ -13,12 +13,12 @@ import (
 	"golang.org/x/image/font/sfnt"
 )
 
-// ownFonts tell which characters the program's fonts have. Upright, bold and oblique have the same.
-var ownFonts = sync.OnceValue(func() map[face]*sfnt.Font {
-	return map[face]*sfnt.Font{plain: parsed(dejavusanscondensed.TTF), mono: parsed(dejavusansmono.TTF)}
+// builtinFonts are parsed to check which characters they cover. Regular, bold and oblique cover the same.
+var builtinFonts = sync.OnceValue(func() map[face]*sfnt.Font {
+	return map[face]*sfnt.Font{plain: parseFont(dejavusanscondensed.TTF), mono: parseFont(dejavusansmono.TTF)}
 })
 
-func parsed(font []byte) *sfnt.Font {
+func parseFont(font []byte) *sfnt.Font {
 	read, err := sfnt.Parse(font)
 	if err != nil {
 		return nil
@@ -26,7 +26,7 @@ func parsed(font []byte) *sfnt.Font {
 	return read
 }
 
-func has(font *sfnt.Font, r rune) bool {
+func hasGlyph(font *sfnt.Font, r rune) bool {
 	if font == nil {
 		return false
 	}
@@ -34,40 +34,42 @@ func has(font *sfnt.Font, r rune) bool {
 	return err == nil && glyph != 0
 }
 
-// shaped are scripts whose letters change with their neighbours, which the PDF library does not do: they would be wrong rather than missing.
-var shaped = []*unicode.RangeTable{
+// shapedScripts need contextual shaping, which the PDF library lacks. They are treated as missing, because they would be printed
+// wrongly.
+var shapedScripts = []*unicode.RangeTable{
 	unicode.Arabic, unicode.Syriac, unicode.Nko, unicode.Devanagari, unicode.Bengali, unicode.Gurmukhi, unicode.Gujarati, unicode.Oriya, unicode.Tamil,
 	unicode.Telugu, unicode.Kannada, unicode.Malayalam, unicode.Sinhala, unicode.Khmer, unicode.Myanmar, unicode.Tibetan, unicode.Mongolian,
 }
 
-// borrowed is a font of this computer in a document.
-type borrowed struct {
+// systemFont is a system font that was added to the document.
+type systemFont struct {
 	family string
 	font   *sfnt.Font
 }
 
-// stretch is text in one font.
-type stretch struct {
+// segment is text in one font.
+type segment struct {
 	text   string
-	family string // of the font; "": that of the run
+	family string // "" means the run's own font
 }
 
-// stretches gives a text by the fonts that it takes. What no font has becomes a box, and is told at the end of the document.
-func (p *Paper) stretches(text string, style face) []stretch {
+// splitByFont splits a text into segments by the font that each needs. A character that no font has becomes a box and is reported at
+// the end of the document.
+func (p *Paper) splitByFont(text string, style face) []segment {
 	text = printable(text)
 	if !strings.ContainsFunc(text, func(r rune) bool { return r > unicode.MaxLatin1 }) {
-		return []stretch{{text, ""}}
+		return []segment{{text, ""}}
 	}
-	var all []stretch
+	var all []segment
 	var part strings.Builder
 	in := ""
 	end := func() {
 		if part.Len() > 0 {
-			all = append(all, stretch{part.String(), in})
+			all = append(all, segment{part.String(), in})
 			part.Reset()
 		}
 	}
-	for _, r := range visual(text) {
+	for _, r := range visualOrder(text) {
 		font := ""
 		if r > unicode.MaxLatin1 {
 			r, font = p.fontFor(r, style)
@@ -82,74 +84,74 @@ func (p *Paper) stretches(text string, style face) []stretch {
 	return all
 }
 
-// setting is how a character is printed.
-type setting struct {
+// glyphChoice is the character to print and the font for it.
+type glyphChoice struct {
 	rune   rune
 	family string
 }
 
-// fontFor gives the font for a character, and the character or the box in its place. Documents repeat their letters.
+// fontFor returns the character to print, which may be the box, and its font. Results are cached.
 func (p *Paper) fontFor(r rune, style face) (rune, string) {
 	key := [2]rune{r, 0}
 	if style == mono {
 		key[1] = 1
 	}
-	known, there := p.settings[key]
+	known, there := p.glyphs[key]
 	if !there {
-		known.rune, known.family = p.lookUp(r, style)
-		p.settings[key] = known
+		known.rune, known.family = p.findFont(r, style)
+		p.glyphs[key] = known
 	}
 	return known.rune, known.family
 }
 
-func (p *Paper) lookUp(r rune, style face) (rune, string) {
+func (p *Paper) findFont(r rune, style face) (rune, string) {
 	own := plain
 	if style == mono {
 		own = mono
 	}
 	switch {
-	case unicode.In(r, shaped...):
-	case has(ownFonts()[own], r):
+	case unicode.In(r, shapedScripts...):
+	case hasGlyph(builtinFonts()[own], r):
 		return r, ""
-	case has(ownFonts()[plain], r):
+	case hasGlyph(builtinFonts()[plain], r):
 		return r, family
 	case r < 0xFFFF:
-		for _, font := range p.fontsOfMachine() {
-			if has(font.font, r) {
+		for _, font := range p.loadSystemFonts() {
+			if hasGlyph(font.font, r) {
 				return r, font.family
 			}
 		}
 	}
-	if r != missing {
-		p.lacking[scriptOf(r)] = true
+	if r != missingGlyph {
+		p.missingScripts[scriptOf(r)] = true
 	}
-	return missing, ""
+	return missingGlyph, ""
 }
 
-// fontsOfMachine adds the fonts of this computer to the document, once a character needs one.
-func (p *Paper) fontsOfMachine() []borrowed {
-	if p.looked {
-		return p.borrowed
+// loadSystemFonts adds the system fonts to the document on first use, and returns them.
+func (p *Paper) loadSystemFonts() []systemFont {
+	if p.systemFontsLoaded {
+		return p.systemFonts
 	}
-	p.looked = true
-	for i, path := range p.letter.fontFiles() {
+	p.systemFontsLoaded = true
+	for i, path := range p.options.fontFiles() {
 		content := readFont(path)
-		if font := parsed(content); font != nil {
+		if font := parseFont(content); font != nil {
 			family := fmt.Sprintf("machine%d", i)
 			p.pdf.AddUTF8FontFromBytes(family, "", content)
-			p.borrowed = append(p.borrowed, borrowed{family, font})
+			p.systemFonts = append(p.systemFonts, systemFont{family, font})
 		}
 	}
-	return p.borrowed
+	return p.systemFonts
 }
 
-// hebrew is a stretch of words in a script that runs from right to left and needs nothing else.
+// hebrew matches consecutive Hebrew words, which run right to left but need no shaping.
 var hebrew = regexp.MustCompile(`\p{Hebrew}(?:[\p{Hebrew}\p{Mn} ,.;:!?'"־–-]*[\p{Hebrew}\p{Mn}])?`)
 
-// visual puts what runs from right to left into the order in which it stands on a line.
-func visual(text string) string {
+// visualOrder reverses right-to-left text into the order in which it is drawn.
+func visualOrder(text string) string {
 	return hebrew.ReplaceAllStringFunc(text, func(words string) string {
-		var letters []string // each with its marks
+		var letters []string // each with its combining marks
 		for _, r := range words {
 			if unicode.Is(unicode.Mn, r) && len(letters) > 0 {
 				letters[len(letters)-1] += string(r)
@@ -162,7 +164,7 @@ func visual(text string) string {
 	})
 }
 
-// scripts names those that a document may lack, in English and German.
+// scripts holds the English and German names of the scripts that may be missing.
 var scripts = []struct {
 	of              []*unicode.RangeTable
 	english, german string
@@ -176,7 +178,7 @@ var scripts = []struct {
 	{[]*unicode.RangeTable{unicode.So, unicode.Sk}, "pictures such as emoji", "Bildzeichen wie Emojis"},
 }
 
-// scriptOf gives the place of a character's script among them; their number for any other.
+// scriptOf returns the index of a character's script in scripts, or len(scripts) for any other.
 func scriptOf(r rune) int {
 	for i := range scripts {
 		if unicode.In(r, scripts[i].of...) {
@@ -186,27 +188,27 @@ func scriptOf(r rune) int {
 	return len(scripts)
 }
 
-// tellLacking says at the end of a document what stands as boxes in it.
-func (p *Paper) tellLacking() {
-	if len(p.lacking) == 0 {
+// noteMissingScripts adds a note that lists the scripts printed as boxes.
+func (p *Paper) noteMissingScripts() {
+	if len(p.missingScripts) == 0 {
 		return
 	}
 	var names []string
 	for i := range scripts {
-		if p.lacking[i] && p.letter.German {
+		if p.missingScripts[i] && p.options.German {
 			names = append(names, scripts[i].german)
-		} else if p.lacking[i] {
+		} else if p.missingScripts[i] {
 			names = append(names, scripts[i].english)
 		}
 	}
-	if p.lacking[len(scripts)] {
-		names = append(names, map[bool]string{true: "seltene Zeichen", false: "rare characters"}[p.letter.German])
+	if p.missingScripts[len(scripts)] {
+		names = append(names, map[bool]string{true: "seltene Zeichen", false: "rare characters"}[p.options.German])
 	}
-	said := "%c stands for what this computer could not print: %s. Holdfast shows it whole."
-	if p.letter.German {
-		said = "%c steht für das, was dieser Computer nicht drucken konnte: %s. In Holdfast ist es vollständig."
+	message := "%c stands for what this computer could not print: %s. Holdfast shows it whole."
+	if p.options.German {
+		message = "%c steht für das, was dieser Computer nicht drucken konnte: %s. In Holdfast ist es vollständig."
 	}
-	clear(p.lacking)
-	p.gap(blockGap)
-	p.Note(fmt.Sprintf(said, missing, strings.Join(names, ", ")))
+	clear(p.missingScripts)
+	p.advance(blockGap)
+	p.Note(fmt.Sprintf(message, missingGlyph, strings.Join(names, ", ")))
 }

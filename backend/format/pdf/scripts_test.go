@@ -12,7 +12,7 @@ func TestWhatCannotBePrintedIsSaidOnThePaper(t *testing.T) {
 	for _, c := range []struct {
 		text, shown string
 		german      bool
-		said        string // "" where all is printed
+		said        string // "" if everything can be printed
 	}{
 		{"Ελλάδα Київ Łódź", "Ελλάδα Київ Łódź", false, ""},
 		{"שלום עולם", "םלוע םולש", false, ""}, // from right to left
@@ -21,11 +21,11 @@ func TestWhatCannotBePrintedIsSaidOnThePaper(t *testing.T) {
 		{"مرحبا", "□□□□□", true, "nicht drucken konnte: Arabisch."},
 		{"done 👍 हिन्दी", "done □", false, "could not print: Devanagari, pictures such as emoji."},
 	} {
-		letter := letter()
+		letter := testOptions()
 		letter.German, letter.Fonts = c.german, []string{}
 		p := pdf.New(letter)
 		p.Markdown(c.text, false)
-		text := pdftest.Text(written(t, p))
+		text := pdftest.Text(render(t, p))
 		joined := strings.ReplaceAll(text, "\n", "")
 		if !strings.Contains(joined, c.shown) || strings.Contains(text, "□ st") != (c.said != "") || !strings.Contains(joined, c.said) {
 			t.Errorf("%q is on paper as\n%s", c.text, text)

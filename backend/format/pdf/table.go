@@ -1,6 +1,6 @@
 package pdf
 
-// Table is what stands in rows and columns.
+// Table is the text of a table.
 type Table struct {
 	Headings []string
 	Rows     [][]string
@@ -8,25 +8,25 @@ type Table struct {
 
 const (
 	cellGap      = 3.0
-	cellLinesMax = 12 // of one row; more would leave no room for others
+	cellLinesMax = 12 // per row, so that one row cannot fill the page
 	columnMin    = 9.0
-	measuredMax  = 500 // rows that say how wide the columns are
+	measuredMax  = 500 // rows that are measured to set the column widths
 )
 
-// Table writes a table whose headings stand on every page.
+// Table writes a table and repeats its headings on every page.
 func (p *Paper) Table(table Table) {
-	widths := p.columns(table)
+	widths := p.columnWidths(table)
 	height := p.smallSize*pointMM*lineFactor + 0.2
-	p.need(4 * height)
+	p.ensureSpace(4 * height)
 	heading := func() {
-		p.row(table.Headings, widths, run{style: bold, size: p.smallSize, colour: quiet}, height)
+		p.drawRow(table.Headings, widths, run{style: bold, size: p.smallSize, colour: muted}, height)
 	}
 	heading()
 	for _, cells := range table.Rows {
 		lines := 1
 		for i, cell := range cells {
 			if i < len(widths) {
-				lines = max(lines, min(len(p.broken([]run{{text: cell, size: p.smallSize}}, widths[i])), cellLinesMax))
+				lines = max(lines, min(len(p.wrap([]run{{text: cell, size: p.smallSize}}, widths[i])), cellLinesMax))
 			}
 		}
 		if p.pdf.GetY()+float64(lines)*height+1.6 > p.bottom() {
@@ -34,21 +34,21 @@ func (p *Paper) Table(table Table) {
 			p.pdf.SetY(margin)
 			heading()
 		}
-		p.row(cells, widths, run{size: p.smallSize}, height)
+		p.drawRow(cells, widths, run{size: p.smallSize}, height)
 	}
-	p.gap(blockGap)
+	p.advance(blockGap)
 }
 
-func (p *Paper) row(cells []string, widths []float64, as run, height float64) {
+func (p *Paper) drawRow(cells []string, widths []float64, style run, height float64) {
 	top, lines, x := p.pdf.GetY()+0.8, 1, p.left
 	for i, width := range widths {
 		if i >= len(cells) {
 			break
 		}
-		as.text = cells[i]
-		broken := p.broken([]run{as}, width)
+		style.text = cells[i]
+		broken := p.wrap([]run{style}, width)
 		if len(broken) > cellLinesMax {
-			broken = append(broken[:cellLinesMax-1:cellLinesMax-1], []run{{text: "…", size: as.size}})
+			broken = append(broken[:cellLinesMax-1:cellLinesMax-1], []run{{text: "…", size: style.size}})
 		}
 		for n, line := range broken {
 			p.draw(x, top+float64(n)*height, height, line)
@@ -57,16 +57,16 @@ func (p *Paper) row(cells []string, widths []float64, as run, height float64) {
 		x += width + cellGap
 	}
 	p.pdf.SetY(top + float64(lines)*height + 0.8)
-	p.ruler()
+	p.drawRule()
 }
 
-// columns shares the width of the page: a column gets what its cells need, and where that is too much, the wide ones give way first.
-func (p *Paper) columns(table Table) []float64 {
+// columnWidths divides the page width among the columns. Each gets what its cells need; if that is too much, the widest shrink first.
+func (p *Paper) columnWidths(table Table) []float64 {
 	widths := make([]float64, len(table.Headings))
 	measure := func(cells []string, style face) {
 		for i, cell := range cells {
 			if i < len(widths) {
-				for _, line := range p.broken([]run{{text: cell, style: style, size: p.smallSize}}, 1e6) {
+				for _, line := range p.wrap([]run{{text: cell, style: style, size: p.smallSize}}, 1e6) {
 					widths[i] = max(widths[i], columnMin, p.width(run{text: plainText(line), style: style, size: p.smallSize})+0.2)
 				}
 			}
@@ -76,12 +76,12 @@ func (p *Paper) columns(table Table) []float64 {
 	for _, cells := range table.Rows[:min(len(table.Rows), measuredMax)] {
 		measure(cells, plain)
 	}
-	room := p.room() - cellGap*float64(max(len(widths)-1, 0))
-	return shared(widths, room)
+	room := p.availableWidth() - cellGap*float64(max(len(widths)-1, 0))
+	return fitWidths(widths, room)
 }
 
-// shared lowers the largest widths to one that all of them together fit into room with, and shares out what is left.
-func shared(widths []float64, room float64) []float64 {
+// fitWidths caps the largest widths so that the sum fits into room, and spreads any remainder evenly.
+func fitWidths(widths []float64, room float64) []float64 {
 	low, high := 0.0, room
 	for range 40 {
 		most, sum := (low+high)/2, 0.0

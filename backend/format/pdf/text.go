@@ -11,7 +11,7 @@ import (
 	"github.com/go-fonts/dejavu/dejavusansmono"
 )
 
-// face is one of the fonts that come with the program. They have Latin, Greek, Cyrillic, Hebrew and the signs that texts of a desk use.
+// face is one of the built-in fonts. They cover Latin, Greek, Cyrillic, Hebrew and the symbols common in tickets.
 type face string
 
 const (
@@ -31,17 +31,17 @@ func (p *Paper) addFonts() {
 	p.pdf.AddUTF8FontFromBytes(string(mono), "", dejavusansmono.TTF)
 }
 
-// run is a stretch of text that looks the same.
+// run is a piece of text in one style.
 type run struct {
 	text   string
 	style  face
-	size   float64 // that of ordinary text when 0
-	colour colour  // ink when none
+	size   float64 // 0 means the document's text size
+	colour colour  // the zero value means ink
 	link   string
 	struck bool
 }
 
-func (p *Paper) set(r run) {
+func (p *Paper) setStyle(r run) {
 	size := cmp.Or(r.size, p.textSize)
 	if r.style == mono {
 		p.pdf.SetFont(string(mono), "", size*0.92)
@@ -49,37 +49,38 @@ func (p *Paper) set(r run) {
 		p.pdf.SetFont(family, string(r.style), size)
 	}
 	c := cmp.Or(r.colour, ink)
-	if p.letter.Large {
+	if p.options.Large {
 		c = colour{}
 	}
 	p.pdf.SetTextColor(c.r, c.g, c.b)
 }
 
-// setStretch chooses the font for a part of a run.
-func (p *Paper) setStretch(part stretch, r run) {
-	p.set(r)
+// setSegmentFont selects the font for a segment of a run.
+func (p *Paper) setSegmentFont(part segment, r run) {
+	p.setStyle(r)
 	if part.family != "" {
 		p.pdf.SetFont(part.family, "", cmp.Or(r.size, p.textSize))
 	}
 }
 
-// missing stands for a character that no font here has.
-const missing = '□'
+// missingGlyph replaces a character that no available font has.
+const missingGlyph = '□'
 
-// printable leaves out what has no shape.
+// printable removes invisible characters and turns tabs into spaces.
 func printable(text string) string {
 	return strings.Map(func(r rune) rune {
 		switch {
 		case r == '\t':
 			return ' '
-		case unicode.IsControl(r), unicode.Is(unicode.Cf, r), r >= 0xFE00 && r <= 0xFE0F: // direction marks, joiners, and which form of a sign is wanted
+		// direction marks, joiners and variation selectors
+		case unicode.IsControl(r), unicode.Is(unicode.Cf, r), r >= 0xFE00 && r <= 0xFE0F:
 			return -1
 		}
 		return r
 	}, text)
 }
 
-// width measures a text. What was measured is kept: documents repeat their words.
+// width returns the width of a run in millimetres. Results are cached, because documents repeat their words.
 func (p *Paper) width(r run) float64 {
 	size := cmp.Or(r.size, p.textSize)
 	key := string(r.style) + "\x00" + r.text
@@ -87,16 +88,16 @@ func (p *Paper) width(r run) float64 {
 		return known * size
 	}
 	one := 0.0
-	for _, part := range p.stretches(r.text, r.style) {
-		p.setStretch(part, run{style: r.style, size: 10})
+	for _, part := range p.splitByFont(r.text, r.style) {
+		p.setSegmentFont(part, run{style: r.style, size: 10})
 		one += p.pdf.GetStringWidth(part.text) / 10
 	}
 	p.widths[key] = one
 	return one * size
 }
 
-// fitting cuts a text so that it is no wider than room.
-func (p *Paper) fitting(r run, room float64) string {
+// truncate shortens a run's text with an ellipsis so that it is no wider than room.
+func (p *Paper) truncate(r run, room float64) string {
 	if p.width(r) <= room {
 		return r.text
 	}
@@ -113,15 +114,15 @@ func (p *Paper) fitting(r run, room float64) string {
 	return strings.TrimRight(string(runes[:low]), " ") + "…"
 }
 
-// draw writes runs side by side, their feet on one line in the middle of height.
+// draw draws runs side by side on one baseline, centred vertically in height.
 func (p *Paper) draw(x, top, height float64, runs []run) {
 	for _, r := range runs {
 		size := cmp.Or(r.size, p.textSize)
 		base := top + height/2 + size*pointMM*0.36
 		width := p.width(r)
 		at := x
-		for _, part := range p.stretches(r.text, r.style) {
-			p.setStretch(part, r)
+		for _, part := range p.splitByFont(r.text, r.style) {
+			p.setSegmentFont(part, r)
 			p.pdf.Text(at, base, part.text)
 			at += p.pdf.GetStringWidth(part.text)
 		}
@@ -137,22 +138,22 @@ func (p *Paper) draw(x, top, height float64, runs []run) {
 	}
 }
 
-// paragraph writes text over as many lines and pages as it takes.
-func (p *Paper) paragraph(runs []run) {
+// writeParagraph writes text over as many lines and pages as it needs.
+func (p *Paper) writeParagraph(runs []run) {
 	size := 0.0
 	for _, r := range runs {
 		size = max(size, cmp.Or(r.size, p.textSize))
 	}
 	height := size * pointMM * lineFactor
-	for _, line := range p.broken(runs, p.room()) {
-		p.need(height)
+	for _, line := range p.wrap(runs, p.availableWidth()) {
+		p.ensureSpace(height)
 		p.draw(p.left, p.pdf.GetY(), height, line)
-		p.gap(height)
+		p.advance(height)
 	}
 }
 
-// broken gives the lines of a text that has room for its width: it breaks between words, within one only where it is wider than a line.
-func (p *Paper) broken(runs []run, room float64) [][]run {
+// wrap breaks runs into lines no wider than room. It breaks within a word only if the word is wider than a line.
+func (p *Paper) wrap(runs []run, room float64) [][]run {
 	var lines [][]run
 	var line []run
 	used := 0.0
@@ -160,7 +161,7 @@ func (p *Paper) broken(runs []run, room float64) [][]run {
 		lines, line, used = append(lines, line), nil, 0
 	}
 	add := func(r run, width float64) {
-		if last := len(line) - 1; last >= 0 && line[last].alike(r) {
+		if last := len(line) - 1; last >= 0 && line[last].sameStyle(r) {
 			line[last].text += r.text
 		} else {
 			line = append(line, r)
@@ -172,7 +173,7 @@ func (p *Paper) broken(runs []run, room float64) [][]run {
 			if n > 0 {
 				end()
 			}
-			for _, word := range words(part) {
+			for _, word := range splitWords(part) {
 				piece := r
 				piece.text = word
 				width := p.width(piece)
@@ -183,7 +184,7 @@ func (p *Paper) broken(runs []run, room float64) [][]run {
 				}
 				for used == 0 && p.width(bare) > room { // wider than a line
 					first := bare
-					first.text = p.beginning(bare, room)
+					first.text = p.fittingPrefix(bare, room)
 					line = append(line, first)
 					end()
 					bare.text = bare.text[len(first.text):]
@@ -202,13 +203,13 @@ func (p *Paper) broken(runs []run, room float64) [][]run {
 	return lines
 }
 
-func (r run) alike(other run) bool {
+func (r run) sameStyle(other run) bool {
 	r.text, other.text = "", ""
 	return r == other
 }
 
-// beginning gives as much of a text as a line holds, at least one character.
-func (p *Paper) beginning(r run, room float64) string {
+// fittingPrefix returns the longest prefix of a run that fits into room, at least one character.
+func (p *Paper) fittingPrefix(r run, room float64) string {
 	runes := []rune(r.text)
 	low, high := 1, len(runes)
 	for low < high {
@@ -222,8 +223,8 @@ func (p *Paper) beginning(r run, room float64) string {
 	return string(runes[:low])
 }
 
-// words gives a line's words, each with the spaces behind it. East Asian text breaks between any two characters.
-func words(line string) []string {
+// splitWords splits a line into words, each with its trailing spaces. East Asian text can break between any two characters.
+func splitWords(line string) []string {
 	var all []string
 	begin, space := 0, false
 	for i, r := range line {

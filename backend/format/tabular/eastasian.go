@@ -6,45 +6,46 @@ import (
 	"unicode/utf8"
 )
 
-// eastAsian are the encodings in which a letter takes two bytes or more, as Excel and older tools save tables in East Asia.
-var eastAsian = []string{"shift_jis", "gb18030", "euc-kr", "big5", "euc-jp"}
+// eastAsianEncodings are the multi-byte encodings in which Excel and older tools save tables in East Asia.
+var eastAsianEncodings = []string{"shift_jis", "gb18030", "euc-kr", "big5", "euc-jp"}
 
-// eastAsianChoices gives those of these encodings that a sample may be written in, the likeliest first.
+// eastAsianChoices returns the East Asian encodings that a sample may be in, the likeliest first.
 func eastAsianChoices(sample []byte) []Choice {
 	type fitting struct {
 		Choice
-		usual float64
+		score float64
 	}
 	var fit []fitting
-	for _, key := range eastAsian {
+	for _, key := range eastAsianEncodings {
 		text, err := encodings[key].NewDecoder().Bytes(sample)
 		if err != nil {
 			continue
 		}
-		if usual, may := reads(string(text)); may {
+		if usual, plausible := scoreEastAsian(string(text)); plausible {
 			fit = append(fit, fitting{Choice{Key: key, Sample: string(text)}, usual})
 		}
 	}
 	slices.SortStableFunc(fit, func(a, b fitting) int {
 		switch {
-		case a.usual > b.usual:
+		case a.score > b.score:
 			return -1
-		case a.usual < b.usual:
+		case a.score < b.score:
 			return 1
 		}
 		return 0
 	})
 	choices := make([]Choice, len(fit))
-	for i, one := range fit {
-		choices[i] = one.Choice
+	for i, candidate := range fit {
+		choices[i] = candidate.Choice
 	}
 	return choices
 }
 
-// reads reports whether a text is whole and has its East Asian letters in rows, as words of such a language are: what is left of a Polish letter and the one
-// behind it stands alone. It also gives how many of them are kana or Hangul, which other encodings hardly bring about, as a share.
-func reads(text string) (usual float64, may bool) {
-	letters, inRows, plain := 0, 0, 0
+// scoreEastAsian reports whether a decoded text is plausible: it has no invalid bytes, and its East Asian characters are mostly
+// consecutive, whereas a misread Polish letter stands alone. score is the share of kana and Hangul, which a wrong encoding rarely
+// produces.
+func scoreEastAsian(text string) (usual float64, plausible bool) {
+	letters, consecutive, plain := 0, 0, 0
 	before := false
 	for _, r := range text {
 		if r == utf8.RuneError {
@@ -59,9 +60,9 @@ func reads(text string) (usual float64, may bool) {
 			plain++
 		}
 		if letter && before {
-			inRows++
+			consecutive++
 		}
 		before = letter
 	}
-	return float64(plain) / float64(max(letters, 1)), letters > 0 && inRows*2 >= letters
+	return float64(plain) / float64(max(letters, 1)), letters > 0 && consecutive*2 >= letters
 }

@@ -16,7 +16,7 @@ import (
 	"golang.org/x/text/transform"
 )
 
-// encodings are those that a table may be written in, by the key that Options name them with.
+// encodings are the supported encodings, by their key in Options.
 var encodings = map[string]encoding.Encoding{
 	"utf-8":        unicode.UTF8BOM,
 	"utf-16le":     unicode.UTF16(unicode.LittleEndian, unicode.UseBOM),
@@ -35,28 +35,28 @@ var encodings = map[string]encoding.Encoding{
 	"euc-kr":       korean.EUCKR,
 }
 
-// codePages are the encodings that nothing in a file tells apart, the most frequent first.
+// codePages are the single-byte encodings, which cannot be distinguished reliably, the most common first.
 var codePages = []string{"windows-1252", "windows-1250", "windows-1251", "windows-1253", "windows-1254", "ibm850", "macintosh"}
 
-// letters tells what the bytes of a file look like.
-type letters struct {
-	even, odd  int    // zero bytes at even and odd places
-	total      int    // bytes that were looked at for these
-	utf8       bool   // all of it is UTF-8
-	runes      int    // letters beyond ASCII that are UTF-8
-	high       []byte // the first lines with bytes beyond ASCII
-	doubtful   bool   // a byte beyond ASCII that western texts hardly have
+// byteStats holds the evidence about a file's encoding.
+type byteStats struct {
+	even, odd  int    // zero bytes at even and odd offsets
+	total      int    // bytes examined for those counts
+	utf8       bool   // the whole file is valid UTF-8
+	runes      int    // valid multi-byte UTF-8 characters
+	sample     []byte // a sample of the first lines with non-ASCII bytes
+	doubtful   bool   // the non-ASCII bytes are unlikely in Western European text
 	partOfRune []byte
-	run        int // how many bytes beyond ASCII stand in a row
+	run        int // length of the current run of non-ASCII bytes
 }
 
-// survey reads the whole file once: one letter at its end may tell the encoding.
-func survey(from io.Reader) (*letters, error) {
-	l := &letters{utf8: true}
+// scanBytes reads the whole file, because a single character at its end may reveal the encoding.
+func scanBytes(from io.Reader) (*byteStats, error) {
+	l := &byteStats{utf8: true}
 	buffer := make([]byte, 64<<10)
 	for {
 		n, err := io.ReadFull(from, buffer)
-		l.take(buffer[:n])
+		l.add(buffer[:n])
 		if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
 			l.utf8 = l.utf8 && len(l.partOfRune) == 0
 			return l, nil
@@ -67,7 +67,7 @@ func survey(from io.Reader) (*letters, error) {
 	}
 }
 
-func (l *letters) take(chunk []byte) {
+func (l *byteStats) add(chunk []byte) {
 	if l.total == 0 {
 		for i, b := range chunk {
 			switch {
@@ -82,12 +82,12 @@ func (l *letters) take(chunk []byte) {
 	}
 	l.checkUTF8(chunk)
 	for _, b := range chunk {
-		l.weigh(b)
+		l.checkWestern(b)
 	}
-	l.keep(chunk)
+	l.addSample(chunk)
 }
 
-func (l *letters) checkUTF8(chunk []byte) {
+func (l *byteStats) checkUTF8(chunk []byte) {
 	rest := append(l.partOfRune, chunk...)
 	for len(rest) > 0 {
 		_, size := utf8.DecodeRune(rest)
@@ -104,8 +104,8 @@ func (l *letters) checkUTF8(chunk []byte) {
 	l.partOfRune = bytes.Clone(rest)
 }
 
-// western are the letters and signs beyond ASCII that English, French, German, Italian, Spanish, Dutch and Portuguese texts have in Windows-1252. Those of
-// Polish, Czech or Hungarian texts are read as others, and Greek and Cyrillic ones stand in long rows.
+// western marks the non-ASCII Windows-1252 bytes that occur in English, French, German, Italian, Spanish, Dutch and Portuguese. Polish,
+// Czech and Hungarian texts use other bytes, and Greek and Cyrillic ones have long runs.
 var western = func() (is [256]bool) {
 	for _, r := range "€…’‘“”„‚–—•™œŒ\u00a0§©«»°®´·²½¿¡ÀÂÄÇÈÉÊËÎÏÔÖÙÛÜßàáâäçèéêëíîïñóôöùúûüãÁÍÑÓÚ" {
 		if b, ok := charmap.Windows1252.EncodeRune(r); ok {
@@ -115,36 +115,37 @@ var western = func() (is [256]bool) {
 	return is
 }()
 
-// lettersInARow is how many letters beyond ASCII no western word has one after the other.
-const lettersInARow = 4
+// nonASCIIRunMin is a number of consecutive non-ASCII letters that no Western European word has.
+const nonASCIIRunMin = 4
 
-func (l *letters) weigh(b byte) {
+func (l *byteStats) checkWestern(b byte) {
 	if b < utf8.RuneSelf {
 		l.run = 0
 		return
 	}
 	l.run++
-	l.doubtful = l.doubtful || !western[b] || l.run >= lettersInARow
+	l.doubtful = l.doubtful || !western[b] || l.run >= nonASCIIRunMin
 }
 
-// sampleBytes is how much of the lines with such letters is kept to be shown.
+// sampleBytes is the size of the sample that is shown to the user.
 const sampleBytes = 240
 
-func (l *letters) keep(chunk []byte) {
+func (l *byteStats) addSample(chunk []byte) {
 	for line := range bytes.Lines(chunk) {
-		if len(l.high) >= sampleBytes {
+		if len(l.sample) >= sampleBytes {
 			return
 		}
 		at := bytes.IndexFunc(line, func(r rune) bool { return r >= utf8.RuneSelf })
 		if at >= 0 {
 			begin := max(0, at-sampleBytes/6)
-			l.high = append(l.high, bytes.TrimRight(line[begin:endOfSample(line, at+sampleBytes/6)], "\r\n")...)
-			l.high = append(l.high, ' ')
+			l.sample = append(l.sample, bytes.TrimRight(line[begin:endOfSample(line, at+sampleBytes/6)], "\r\n")...)
+			l.sample = append(l.sample, ' ')
 		}
 	}
 }
 
-// endOfSample gives where to cut a line from a place on: at a space or a sign, which no letter of several bytes has in it.
+// endOfSample returns where to cut a line at or after from: at a space or punctuation byte, which is never part of a multi-byte
+// character.
 func endOfSample(line []byte, from int) int {
 	for end := from; end < min(len(line), from+sampleBytes); end++ {
 		if line[end] < '0' {
@@ -154,9 +155,9 @@ func endOfSample(line []byte, from int) int {
 	return min(len(line), from+sampleBytes)
 }
 
-// encodingOf gives the key of the encoding, or the question which one it is.
-func encodingOf(start []byte, l *letters) (string, *Question) {
-	const mostly = 4 // a quarter of all bytes are zero: half of the text has one in each letter
+// detectEncoding returns the key of the encoding, or a question if it is ambiguous.
+func detectEncoding(start []byte, l *byteStats) (string, *Question) {
+	const mostly = 4 // UTF-16 if a quarter of the bytes are zero, that is, half of the characters are Latin
 	switch {
 	case bytes.HasPrefix(start, []byte("\xff\xfe")):
 		return "utf-16le", nil
@@ -171,13 +172,13 @@ func encodingOf(start []byte, l *letters) (string, *Question) {
 	case !l.doubtful && l.runes == 0:
 		return "windows-1252", nil
 	}
-	question := &Question{About: "encoding", Choices: eastAsianChoices(l.high)}
+	question := &Question{About: "encoding", Choices: eastAsianChoices(l.sample)}
 	pages := codePages
-	if l.runes > 0 { // no code page makes such letters by chance: a program damaged some on the way
+	if l.runes > 0 { // valid UTF-8 does not arise by chance, so this may be UTF-8 with some damaged characters
 		pages = append([]string{"utf-8"}, codePages...)
 	}
 	for _, key := range pages {
-		sample, err := encodings[key].NewDecoder().Bytes(l.high)
+		sample, err := encodings[key].NewDecoder().Bytes(l.sample)
 		if err == nil {
 			question.Choices = append(question.Choices, Choice{Key: key, Sample: string(sample)})
 		}
@@ -185,18 +186,18 @@ func encodingOf(start []byte, l *letters) (string, *Question) {
 	return "", question
 }
 
-// decoded gives the text of a file in UTF-8, each line ended by one line feed.
-func decoded(from io.Reader, key string) io.Reader {
-	return &lineEnds{from: transform.NewReader(from, encodings[key].NewDecoder())}
+// newDecoder returns a reader of the file as UTF-8 with LF line endings.
+func newDecoder(from io.Reader, key string) io.Reader {
+	return &newlineReader{from: transform.NewReader(from, encodings[key].NewDecoder())}
 }
 
-// lineEnds makes one line feed of each line end, of old Macs too.
-type lineEnds struct {
+// newlineReader converts CRLF and the CR of old Macs to LF.
+type newlineReader struct {
 	from io.Reader
 	cr   bool // the last byte was a carriage return
 }
 
-func (e *lineEnds) Read(into []byte) (int, error) {
+func (e *newlineReader) Read(into []byte) (int, error) {
 	for {
 		n, err := e.from.Read(into)
 		kept := 0

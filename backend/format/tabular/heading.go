@@ -2,11 +2,11 @@ package tabular
 
 import "strings"
 
-// headRows is how far down the headings are looked for.
+// headRows is how many rows are searched for the headings.
 const headRows = 25
 
-// headingAt gives the index of the row with the headings: the first that fills at least half as many cells as the fullest one. Titles and notes above a
-// table fill one or two. It gives -1 where no row says anything.
+// headingAt returns the index of the heading row: the first that fills at least half as many cells as the fullest one. Titles and notes
+// above a table fill only one or two. It returns -1 if all rows are empty.
 func headingAt(rows []Row) int {
 	fullest := 0
 	for _, row := range rows {
@@ -30,8 +30,8 @@ func filledCells(cells []string) int {
 	return filled
 }
 
-// lastFilled gives how many cells a row has without the empty ones at its end.
-func lastFilled(cells []string) int {
+// trimmedWidth returns the number of cells in a row, without trailing empty ones.
+func trimmedWidth(cells []string) int {
 	n := len(cells)
 	for n > 0 && strings.TrimSpace(cells[n-1]) == "" {
 		n--
@@ -39,44 +39,44 @@ func lastFilled(cells []string) int {
 	return n
 }
 
-// headed reads up to the headings.
-func (t *Table) headed(from rows) error {
+// readHeadings finds the heading row and prepares to read the rows below it.
+func (t *Table) readHeadings(from rowReader) error {
 	var head []Row
 	for len(head) < headRows {
 		row, err := from.next()
 		if err != nil {
-			break // the end, or what the first row below says again
+			break // the end of the file, or an error that a later read reports again
 		}
 		head = append(head, row)
 	}
 	at := headingAt(head)
 	if at < 0 {
-		return unreadable("The file has no heading line with the names of the columns.", nil)
+		return invalidFileError("The file has no heading line with the names of the columns.", nil)
 	}
 	for _, row := range head[:at] {
 		if text := strings.TrimSpace(strings.Join(row.Cells, " ")); text != "" {
 			t.Above = append(t.Above, text)
 		}
 	}
-	cells := head[at].Cells[:lastFilled(head[at].Cells)]
+	cells := head[at].Cells[:trimmedWidth(head[at].Cells)]
 	if len(cells) > ColumnsMax {
-		return unreadable("The table has more than 1,000 columns. Leave out those that are not needed.", nil)
+		return invalidFileError("The table has more than 1,000 columns. Leave out those that are not needed.", nil)
 	}
 	for _, cell := range cells {
-		t.Headings = append(t.Headings, strings.Join(strings.Fields(cleaned(cell)), " "))
+		t.Headings = append(t.Headings, strings.Join(strings.Fields(cleanCell(cell)), " "))
 	}
 	t.HeadingLine = head[at].Line
-	t.rows = &resumed{head: head[at+1:], rest: from}
+	t.rows = &bufferedRows{head: head[at+1:], rest: from}
 	return nil
 }
 
-// resumed gives rows that were read ahead, then the others.
-type resumed struct {
+// bufferedRows returns the rows that were read ahead, and then the rest.
+type bufferedRows struct {
 	head []Row
-	rest rows
+	rest rowReader
 }
 
-func (r *resumed) next() (Row, error) {
+func (r *bufferedRows) next() (Row, error) {
 	if len(r.head) == 0 {
 		return r.rest.next()
 	}

@@ -7,13 +7,13 @@ import (
 	"strings"
 )
 
-// separators are those that tables are written with.
+// separators are the delimiters that can be detected.
 var separators = []rune{',', ';', '\t', '|'}
 
-// sniffBytes is how much of a file its separator is told by.
+// sniffBytes is how much of a file is read to detect its separator.
 const sniffBytes = 128 << 10
 
-// declaredSeparator gives the separator that a first line such as "sep=;" names.
+// declaredSeparator returns the separator that a first line such as "sep=;" names.
 func declaredSeparator(start string) (separator string, declared bool) {
 	line, _, _ := strings.Cut(strings.TrimSuffix(start, "\r"), "\n")
 	line = strings.Trim(line, `"`)
@@ -23,8 +23,8 @@ func declaredSeparator(start string) (separator string, declared bool) {
 	return line[4:], true
 }
 
-// fit says how well a separator fits: how many rows have the width that most have, and what that is.
-type fit struct {
+// separatorFit rates a separator: width is the number of headings that it yields, and share the fraction of rows that match it.
+type separatorFit struct {
 	separator rune
 	width     int
 	share     float64
@@ -32,7 +32,7 @@ type fit struct {
 	rows      []Row
 }
 
-// findSeparator takes the separator that makes the rows equally wide. Where two do, it asks.
+// findSeparator picks the separator that gives the rows equal widths, and asks if several do.
 func (t *Table) findSeparator(from io.ReadSeeker) error {
 	if t.Separator != "" {
 		return nil
@@ -40,7 +40,7 @@ func (t *Table) findSeparator(from io.ReadSeeker) error {
 	if err := rewind(from); err != nil {
 		return err
 	}
-	head, err := io.ReadAll(io.LimitReader(decoded(from, t.Encoding), sniffBytes))
+	head, err := io.ReadAll(io.LimitReader(newDecoder(from, t.Encoding), sniffBytes))
 	if err != nil {
 		return err
 	}
@@ -49,10 +49,10 @@ func (t *Table) findSeparator(from io.ReadSeeker) error {
 		t.Separator = declared
 		return nil
 	}
-	var best []fit
-	unused := "" // by any row: the table has one column
+	var best []separatorFit
+	unused := "" // a separator that no row contains, for a table with one column
 	for _, separator := range separators {
-		f := fitOf(text, separator, len(head) == sniffBytes)
+		f := rateSeparator(text, separator, len(head) == sniffBytes)
 		if f.width == 1 && f.share == 1 && unused == "" {
 			unused = string(separator)
 		}
@@ -62,7 +62,7 @@ func (t *Table) findSeparator(from io.ReadSeeker) error {
 		}
 		best = append(best, f)
 	}
-	best = clearest(best)
+	best = bestFits(best)
 	switch len(best) {
 	case 0:
 		t.Separator = unused
@@ -80,9 +80,8 @@ func (t *Table) findSeparator(from io.ReadSeeker) error {
 	return nil
 }
 
-// clearest leaves the separators that nothing speaks against: one that cuts the headings into more cells than another is the one that was meant, and of these
-// one that takes fewer rows for titles above them.
-func clearest(fits []fit) []fit {
+// bestFits keeps the separators that yield the most headings and, among those, the fewest title rows above them.
+func bestFits(fits []separatorFit) []separatorFit {
 	widest := 0
 	for _, f := range fits {
 		widest = max(widest, f.width)
@@ -93,7 +92,7 @@ func clearest(fits []fit) []fit {
 			fewest = min(fewest, f.above)
 		}
 	}
-	var left []fit
+	var left []separatorFit
 	for _, f := range fits {
 		if f.width == widest && f.above == fewest {
 			left = append(left, f)
@@ -102,15 +101,16 @@ func clearest(fits []fit) []fit {
 	return left
 }
 
-func fitOf(text string, separator rune, cut bool) fit {
-	f := fit{separator: separator}
-	source := newSeparated(strings.NewReader(text), separator)
+// rateSeparator splits the text with a separator. If the text was cut, its last row is ignored.
+func rateSeparator(text string, separator rune, cut bool) separatorFit {
+	f := separatorFit{separator: separator}
+	source := newDelimitedReader(strings.NewReader(text), separator)
 	for {
 		row, err := source.next()
 		if errors.Is(err, io.EOF) || err != nil {
 			break
 		}
-		if row.Problem == "" && !blank(row.Cells) {
+		if row.Problem == "" && !isBlankRow(row.Cells) {
 			f.rows = append(f.rows, row)
 		}
 	}
@@ -123,10 +123,10 @@ func fitOf(text string, separator rune, cut bool) fit {
 	if len(f.rows) == 0 {
 		return f
 	}
-	f.width = lastFilled(f.rows[0].Cells)
+	f.width = trimmedWidth(f.rows[0].Cells)
 	fitting := 0
 	for _, row := range f.rows {
-		if len(row.Cells) >= f.width && lastFilled(row.Cells) <= f.width {
+		if len(row.Cells) >= f.width && trimmedWidth(row.Cells) <= f.width {
 			fitting++
 		}
 	}

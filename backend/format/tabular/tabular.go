@@ -1,5 +1,5 @@
-// Package tabular reads tables as people and programs save them: separated text in any usual encoding and separator, and workbooks. It finds out how a
-// file is written, and asks where that can be read in two ways.
+// Package tabular reads tables from delimited text in any common encoding, JSON and XLSX workbooks, and writes CSV and XLSX. It detects
+// how a file is written, and returns a Question if that is ambiguous.
 package tabular
 
 import (
@@ -15,30 +15,30 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// What a table may be. Beyond it a file is refused before it is read.
+// Size limits. A file that exceeds one is rejected.
 const (
-	FileBytesMax     = 512 << 20 // of separated text
-	WorkbookBytesMax = 32 << 20  // of a workbook, which is read into memory
+	FileBytesMax     = 512 << 20 // for a text file
+	WorkbookBytesMax = 32 << 20  // for a workbook, which is read into memory
 	ColumnsMax       = 1000
 	RowBytesMax      = 1 << 20
 )
 
-// Options say how a file is written. What is empty is found out.
+// Options say how a file is written. Empty values are detected.
 type Options struct {
-	Encoding  string // one of the keys of Encodings
+	Encoding  string // such as utf-8 or windows-1252
 	Separator string // one character
 	Sheet     string // of a workbook
-	// Columns are the headings of a file that was opened before. With them, JSON is not read to its end for its headings.
+	// Columns are the headings from an earlier Open of the same file. They save a full pass over a JSON file.
 	Columns []string
 }
 
-// Question is something that a file leaves open.
+// Question is an ambiguity that the user must resolve.
 type Question struct {
 	About   string // "encoding", "separator" or "sheet"
 	Choices []Choice
 }
 
-// Choice is one answer, with what the file would say then.
+// Choice is a possible answer, with a sample of how the file would then be read.
 type Choice struct {
 	Key    string
 	Sample string
@@ -46,66 +46,66 @@ type Choice struct {
 
 // Row is one row of a table.
 type Row struct {
-	Line    int // where it begins in the file, from 1
+	Line    int // first line in the file, counted from 1
 	Cells   []string
 	Problem string // why it cannot be read; there are no cells then
-	Open    bool   // empty cells at its end may be missing, as in a workbook
+	Ragged  bool   // trailing empty cells may be omitted, as in a workbook
 }
 
-// Table is a file that was opened. Its rows come in order, from the one below the headings.
+// Table is an open file. Next returns its rows in order, starting below the headings.
 type Table struct {
-	Options               // as they were given or found
-	Headings    []string  // without spaces around them; a heading may come several times, and may be empty
+	Options               // as given or detected
+	Headings    []string  // trimmed; a heading may be repeated or empty
 	HeadingLine int       // from 1
-	Above       []string  // what stands above the headings
-	Question    *Question // what has to be answered first; there are no rows then
-	rows        rows
+	Above       []string  // the text of the rows above the headings
+	Question    *Question // must be answered first; there are no rows then
+	rows        rowReader
 }
 
-// rows gives rows one by one; io.EOF ends them.
-type rows interface {
+// rowReader returns rows one by one, and io.EOF at the end.
+type rowReader interface {
 	next() (Row, error)
 }
 
-// markBytes is how much of a file's beginning tells what it is.
-const markBytes = 64
+// magicBytes is how much of a file's start is read to identify its format.
+const magicBytes = 64
 
 var (
-	zipMark      = []byte("PK\x03\x04")
-	oldExcelMark = []byte("\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1")
+	zipMagic          = []byte("PK\x03\x04")
+	compoundFileMagic = []byte("\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1")
 )
 
-// Open finds out how the file is written and reads up to its headings.
+// Open detects how the file is written and reads up to its headings.
 func Open(from io.ReadSeeker, options Options) (*Table, error) {
 	size, err := from.Seek(0, io.SeekEnd)
 	if err != nil {
 		return nil, err
 	}
-	mark := make([]byte, markBytes)
+	magic := make([]byte, magicBytes)
 	if err := rewind(from); err != nil {
 		return nil, err
 	}
-	n, err := io.ReadFull(from, mark)
+	n, err := io.ReadFull(from, magic)
 	if err != nil && !errors.Is(err, io.ErrUnexpectedEOF) && !errors.Is(err, io.EOF) {
 		return nil, err
 	}
 	if err := rewind(from); err != nil {
 		return nil, err
 	}
-	mark = mark[:n]
+	magic = magic[:n]
 	switch {
-	case bytes.HasPrefix(mark, oldExcelMark):
-		return nil, refuseOldWorkbook(from)
-	case bytes.HasPrefix(mark, zipMark):
-		if err := errors.Join(refuseOtherArchive(from, size), rewind(from)); err != nil {
+	case bytes.HasPrefix(magic, compoundFileMagic):
+		return nil, rejectCompoundFile(from)
+	case bytes.HasPrefix(magic, zipMagic):
+		if err := errors.Join(rejectOtherArchive(from, size), rewind(from)); err != nil {
 			return nil, err
 		}
 		return openWorkbook(from, size, options)
 	}
-	if err := refuseForeign(mark); err != nil {
+	if err := rejectUnsupported(magic); err != nil {
 		return nil, err
 	}
-	return openSeparated(from, size, options)
+	return openText(from, size, options)
 }
 
 func rewind(from io.Seeker) error {
@@ -113,28 +113,28 @@ func rewind(from io.Seeker) error {
 	return err
 }
 
-// Next gives the next row that says anything; io.EOF ends the table. A row that cannot be read has a Problem and stops nothing else.
+// Next returns the next non-empty row, or io.EOF. A row that cannot be read has a Problem and does not affect the others.
 func (t *Table) Next() (Row, error) {
 	for {
 		row, err := t.rows.next()
 		if err != nil || row.Problem != "" {
 			return row, err
 		}
-		if blank(row.Cells) {
+		if isBlankRow(row.Cells) {
 			continue
 		}
 		for i := range row.Cells {
-			row.Cells[i] = cleaned(row.Cells[i])
+			row.Cells[i] = cleanCell(row.Cells[i])
 		}
-		return fitted(row, len(t.Headings)), nil
+		return fitToWidth(row, len(t.Headings)), nil
 	}
 }
 
 var colourCodes = regexp.MustCompile("\x1b\\[[0-9;]*m")
 
-// cleaned leaves out what nobody sees in a cell: control characters and colours of terminals. A space that keeps words together is one like others, and a
-// letter that was saved apart from its accent, as Macs do, is the one letter that others write.
-func cleaned(cell string) string {
+// cleanCell removes control characters and terminal colour codes, turns no-break spaces into spaces, and composes the decomposed
+// accents that macOS writes.
+func cleanCell(cell string) string {
 	seen := func(r rune) rune {
 		switch {
 		case r == '\u00a0', r == '\u202f':
@@ -147,13 +147,14 @@ func cleaned(cell string) string {
 	return norm.NFC.String(strings.Map(seen, colourCodes.ReplaceAllString(cell, "")))
 }
 
-// fitted gives a row the width of the headings. Cells that are missing in between cannot be told from a line break without quotes, so such a row is refused.
-func fitted(row Row, width int) Row {
-	filled := lastFilled(row.Cells)
+// fitToWidth pads or trims a row to the width of the headings. A row with extra values gets a Problem, as does a short one, because
+// missing cells cannot be distinguished from an unquoted line break.
+func fitToWidth(row Row, width int) Row {
+	filled := trimmedWidth(row.Cells)
 	switch {
 	case len(row.Cells) == width:
 		return row
-	case filled > width, len(row.Cells) < width && filled > 1 && !row.Open:
+	case filled > width, len(row.Cells) < width && filled > 1 && !row.Ragged:
 		return Row{Line: row.Line, Problem: fmt.Sprintf("The line has %d columns; the heading has %d.", len(row.Cells), width)}
 	case len(row.Cells) > width:
 		row.Cells = row.Cells[:width]
@@ -163,15 +164,15 @@ func fitted(row Row, width int) Row {
 	return row
 }
 
-func blank(cells []string) bool { return lastFilled(cells) == 0 }
+func isBlankRow(cells []string) bool { return trimmedWidth(cells) == 0 }
 
-func unreadable(sentence string, err error) error {
+func invalidFileError(sentence string, err error) error {
 	return &fault.Fault{Code: fault.Invalid, Op: "tabular.Open", Sentence: sentence, Err: err}
 }
 
-func tooLarge(what string, most int64) error {
-	return unreadable(
-		fmt.Sprintf("%s is larger than the %d MB that an import reads. Split it into several files, each with the headings.", what, most>>20),
+func tooLargeError(what string, bytesMax int64) error {
+	return invalidFileError(
+		fmt.Sprintf("%s is larger than the %d MB that an import reads. Split it into several files, each with the headings.", what, bytesMax>>20),
 		nil,
 	)
 }

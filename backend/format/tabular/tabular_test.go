@@ -24,7 +24,7 @@ import (
 	"holdfast/backend/format/tabular"
 )
 
-// read gives the headings and all rows of a table.
+// read returns the headings and all rows of a table.
 func read(t *testing.T, content string) [][]string {
 	t.Helper()
 	table, err := tabular.Open(strings.NewReader(content), tabular.Options{})

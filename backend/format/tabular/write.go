@@ -12,11 +12,11 @@ import (
 	"time"
 )
 
-// Cell is what a table that is written holds in one place: a text, or a number or a date, which a spreadsheet can reckon with.
+// Cell is one value to write: a text, or a number or date that a spreadsheet can calculate with.
 type Cell struct {
 	Text   string
-	Number bool      // Text is a number, with a full stop for the decimals
-	At     time.Time // a date, as its zone shows it; zero: the cell is none
+	Number bool      // Text is a number with a decimal point
+	At     time.Time // a date, written in its own zone; zero if the cell is not a date
 }
 
 // Writer writes a table row by row. Close ends it.
@@ -25,7 +25,7 @@ type Writer interface {
 	Close() error
 }
 
-// GuardText keeps a spreadsheet from taking what somebody typed for a formula: it begins with an apostrophe then.
+// EscapeFormula prefixes an apostrophe to text that a spreadsheet would otherwise evaluate as a formula.
 func GuardText(cell string) string {
 	if _, err := strconv.ParseFloat(cell, 64); err != nil && strings.IndexAny(cell, formulaSigns) == 0 {
 		return "'" + cell
@@ -35,24 +35,24 @@ func GuardText(cell string) string {
 
 const formulaSigns = "=+-@\t\r"
 
-// unguarded gives a text as it was before GuardText.
-func unguarded(cell string) string {
+// unescapeFormula reverses EscapeFormula.
+func unescapeFormula(cell string) string {
 	if rest, guarded := strings.CutPrefix(cell, "'"); guarded && strings.IndexAny(rest, formulaSigns) == 0 {
 		return rest
 	}
 	return cell
 }
 
-// separatedWriter writes separated text.
-type separatedWriter struct{ to *csv.Writer }
+// csvWriter writes CSV.
+type csvWriter struct{ to *csv.Writer }
 
-// WriteSeparated begins a table as CSV. Its first bytes tell a spreadsheet that it is UTF-8.
+// NewCSVWriter starts a CSV table with a byte order mark, so that spreadsheets read it as UTF-8.
 func WriteSeparated(to io.Writer) (Writer, error) {
 	_, err := io.WriteString(to, "\ufeff")
-	return separatedWriter{csv.NewWriter(to)}, err
+	return csvWriter{csv.NewWriter(to)}, err
 }
 
-func (w separatedWriter) Write(cells []Cell) error {
+func (w csvWriter) Write(cells []Cell) error {
 	row := make([]string, len(cells))
 	for i, cell := range cells {
 		row[i] = cell.Text
@@ -65,23 +65,23 @@ func (w separatedWriter) Write(cells []Cell) error {
 	return w.to.Write(row)
 }
 
-func (w separatedWriter) Close() error {
+func (w csvWriter) Close() error {
 	w.to.Flush()
 	return w.to.Error()
 }
 
-// dateLayout leaves out the time of a whole day.
+// dateLayout omits the time for midnight.
 func dateLayout(at time.Time) string {
-	if isDay(at) {
+	if isMidnight(at) {
 		return time.DateOnly
 	}
 	return "2006-01-02 15:04"
 }
 
-func isDay(at time.Time) bool { return at.Hour() == 0 && at.Minute() == 0 && at.Second() == 0 }
+func isMidnight(at time.Time) bool { return at.Hour() == 0 && at.Minute() == 0 && at.Second() == 0 }
 
-// workbookWriter writes a workbook with one sheet as it goes: the library that reads workbooks would hold all of it in memory, or in a temporary file that
-// anybody can read.
+// workbookWriter streams a workbook with one sheet. The library used for reading would hold all of it in memory, or in a temporary file
+// that anyone can read.
 type workbookWriter struct {
 	archive *zip.Writer
 	sheet   *bufio.Writer
@@ -89,7 +89,7 @@ type workbookWriter struct {
 	zone    string // of the cells that have a time of day; the page footer names it
 }
 
-// workbookParts are what a workbook has beside its sheet. The formats of cells are: 0 as it comes, 1 the headings, 2 a day, 3 a day with a time.
+// workbookParts are the fixed parts of a workbook. The cell styles are: 0 default, 1 headings, 2 date, 3 date and time.
 var workbookParts = []struct{ name, content string }{
 	{"[Content_Types].xml", `<Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types">` +
 		`<Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/><Default Extension="xml" ContentType="application/xml"/>` +
@@ -111,12 +111,12 @@ var workbookParts = []struct{ name, content string }{
 		`<xf numFmtId="164" fontId="0" fillId="0" borderId="0" xfId="0" applyNumberFormat="1"/><xf numFmtId="165" fontId="0" fillId="0" borderId="0" xfId="0" applyNumberFormat="1"/></cellXfs></styleSheet>`},
 }
 
-// WriteWorkbook begins a table as a workbook whose one sheet is called name.
+// NewWorkbookWriter starts a workbook whose one sheet has the given name.
 func WriteWorkbook(to io.Writer, name string) (Writer, error) {
 	w := &workbookWriter{archive: zip.NewWriter(to)}
 	parts := append(workbookParts[:len(workbookParts):len(workbookParts)], struct{ name, content string }{
 		"xl/workbook.xml", `<workbook xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main" xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships">` +
-			`<sheets><sheet name="` + escaped(sheetName(name)) + `" sheetId="1" r:id="rId1"/></sheets></workbook>`,
+			`<sheets><sheet name="` + escapeXML(sheetName(name)) + `" sheetId="1" r:id="rId1"/></sheets></workbook>`,
 	})
 	for _, part := range parts {
 		file, err := w.archive.Create(part.name)
@@ -139,7 +139,7 @@ func WriteWorkbook(to io.Writer, name string) (Writer, error) {
 	return w, err
 }
 
-// sheetName leaves out what the name of a sheet may not have.
+// sheetName replaces the characters that a sheet name may not contain, and limits its length.
 func sheetName(name string) string {
 	const runesMax = 31
 	runes := []rune(strings.Map(func(r rune) rune {
@@ -151,22 +151,22 @@ func sheetName(name string) string {
 	return string(runes[:min(len(runes), runesMax)])
 }
 
-func escaped(text string) string {
+func escapeXML(text string) string {
 	var out strings.Builder
-	// A builder takes everything.
+	// Writing to a strings.Builder cannot fail.
 	_ = xml.EscapeText(&out, []byte(text))
 	return out.String()
 }
 
-// cellRunesMax is what a cell of a workbook holds.
+// cellRunesMax is the most characters that a workbook cell can hold.
 const cellRunesMax = 32767
 
-// dayZero is the day from which workbooks count.
+// dayZero is the epoch of workbook dates.
 var dayZero = time.Date(1899, 12, 30, 0, 0, 0, 0, time.UTC)
 
 func (w *workbookWriter) Write(cells []Cell) error {
 	for _, cell := range cells {
-		if !isDay(cell.At) {
+		if !isMidnight(cell.At) {
 			w.zone = cell.At.Location().String()
 		}
 	}
@@ -177,12 +177,12 @@ func (w *workbookWriter) Write(cells []Cell) error {
 		case !cell.At.IsZero():
 			shown := time.Date(cell.At.Year(), cell.At.Month(), cell.At.Day(), cell.At.Hour(), cell.At.Minute(), cell.At.Second(), 0, time.UTC)
 			format := 3
-			if isDay(shown) {
+			if isMidnight(shown) {
 				format = 2
 			}
 			fmt.Fprintf(w.sheet, `<c s="%d"><v>%s</v></c>`, format, strconv.FormatFloat(shown.Sub(dayZero).Hours()/24, 'f', -1, 64))
 		case cell.Number && cell.Text != "":
-			w.sheet.WriteString("<c><v>" + escaped(cell.Text) + "</v></c>")
+			w.sheet.WriteString("<c><v>" + escapeXML(cell.Text) + "</v></c>")
 		case cell.Text == "":
 			w.sheet.WriteString("<c/>")
 		default:
@@ -192,7 +192,7 @@ func (w *workbookWriter) Write(cells []Cell) error {
 			}
 			runes := []rune(cell.Text)
 			w.sheet.WriteString(
-				`<c t="inlineStr"` + format + `><is><t xml:space="preserve">` + escaped(string(runes[:min(len(runes), cellRunesMax)])) + "</t></is></c>",
+				`<c t="inlineStr"` + format + `><is><t xml:space="preserve">` + escapeXML(string(runes[:min(len(runes), cellRunesMax)])) + "</t></is></c>",
 			)
 		}
 	}
@@ -203,7 +203,7 @@ func (w *workbookWriter) Write(cells []Cell) error {
 func (w *workbookWriter) Close() error {
 	footer := ""
 	if w.zone != "" {
-		footer = "<headerFooter><oddFooter>&amp;L" + escaped(w.zone) + "</oddFooter></headerFooter>"
+		footer = "<headerFooter><oddFooter>&amp;L" + escapeXML(w.zone) + "</oddFooter></headerFooter>"
 	}
 	if _, err := w.sheet.WriteString("</sheetData>" + footer + "</worksheet>"); err != nil {
 		return err

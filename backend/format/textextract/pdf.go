@@ -18,7 +18,7 @@ import (
 	"github.com/tetratelabs/wazero/experimental"
 )
 
-// What one PDF may take. Anybody can mail one in.
+// Limits for one PDF, because anyone can send one by e-mail.
 const (
 	pdfTimeMax   = time.Minute
 	pdfMemoryMax = 512 << 20
@@ -28,7 +28,7 @@ func isPDF(content []byte) bool {
 	return bytes.Contains(content[:min(len(content), 1024)], []byte("%PDF-"))
 }
 
-// pdfEngine is PDFium as WebAssembly, which sees no file and no network.
+// pdfEngine runs PDFium as WebAssembly, without access to files or the network.
 type pdfEngine struct{ pool pdfium.Pool }
 
 func (e *pdfEngine) instance(ctx context.Context) (_ pdfium.Pdfium, err error) {
@@ -57,11 +57,11 @@ func (e *pdfEngine) close() error {
 	return pool.Close()
 }
 
-// pdfContent is what was read of a PDF, also where that ended early.
+// pdfContent is what was extracted from a PDF, even if extraction ended early.
 type pdfContent struct {
 	texts   []string
 	bytes   int
-	partial bool // a page shows something and has no text, or a file cannot be taken out
+	partial bool // a page has content but no text, or an embedded file cannot be extracted
 	files   []responses.Attachment
 }
 
@@ -73,20 +73,20 @@ func (e *pdfEngine) read(ctx context.Context, file []byte, bytesMax int) (conten
 	ctx, cancel := context.WithTimeout(ctx, pdfTimeMax)
 	defer cancel()
 	killed := make(chan struct{})
-	spare := context.AfterFunc(ctx, func() {
-		_ = reader.Kill() // the call that it ends reports the error
+	stopKill := context.AfterFunc(ctx, func() {
+		_ = reader.Kill() // the interrupted call reports the error
 		close(killed)
 	})
 	err = content.readDocument(reader, file, bytesMax)
-	if !spare() {
+	if !stopKill() {
 		<-killed
 		return content, ctx.Err()
 	}
-	_ = reader.Close() // its memory goes whatever this says
+	_ = reader.Close() // its memory is freed even if this fails
 	return content, err
 }
 
-func (c *pdfContent) note(text string) {
+func (c *pdfContent) addText(text string) {
 	c.texts = append(c.texts, text)
 	c.bytes += len(text)
 }
@@ -96,9 +96,10 @@ func (c *pdfContent) readDocument(reader pdfium.Pdfium, file []byte, bytesMax in
 	if err != nil {
 		return err
 	}
-	if properties, err := reader.GetMetaData(&requests.GetMetaData{Document: opened.Document}); err == nil { // it fails where there are none
+	// it fails if there is no metadata
+	if properties, err := reader.GetMetaData(&requests.GetMetaData{Document: opened.Document}); err == nil {
 		for _, property := range properties.Tags {
-			c.note(property.Value)
+			c.addText(property.Value)
 		}
 	}
 	pages, err := reader.FPDF_GetPageCount(&requests.FPDF_GetPageCount{Document: opened.Document})
@@ -125,9 +126,9 @@ func (c *pdfContent) readPage(reader pdfium.Pdfium, page requests.Page) error {
 		return err
 	}
 	text := strings.ReplaceAll(shown.Text, "\ufffe", hyphenAtLineEnd)
-	c.note(strings.ReplaceAll(text, hyphenAtLineEnd, ""))
+	c.addText(strings.ReplaceAll(text, hyphenAtLineEnd, ""))
 	if strings.Contains(text, hyphenAtLineEnd) {
-		c.note(strings.ReplaceAll(text, hyphenAtLineEnd, "-"))
+		c.addText(strings.ReplaceAll(text, hyphenAtLineEnd, "-"))
 	}
 	if strings.TrimSpace(text) == "" {
 		objects, err := reader.FPDFPage_CountObjects(&requests.FPDFPage_CountObjects{Page: page})
@@ -139,7 +140,7 @@ func (c *pdfContent) readPage(reader pdfium.Pdfium, page requests.Page) error {
 	return c.readAnnotations(reader, page)
 }
 
-// readAnnotations notes comments, who made them, and what is filled into forms.
+// readAnnotations adds comments, their authors and the values of form fields.
 func (c *pdfContent) readAnnotations(reader pdfium.Pdfium, page requests.Page) error {
 	all, err := reader.FPDFPage_GetAnnotCount(&requests.FPDFPage_GetAnnotCount{Page: page})
 	if err != nil || all.Count == 0 {
@@ -151,8 +152,8 @@ func (c *pdfContent) readAnnotations(reader pdfium.Pdfium, page requests.Page) e
 			return err
 		}
 		for _, key := range []string{"Contents", "T"} {
-			if said, err := reader.FPDFAnnot_GetStringValue(&requests.FPDFAnnot_GetStringValue{Annotation: one.Annotation, Key: key}); err == nil {
-				c.note(said.Value)
+			if value, err := reader.FPDFAnnot_GetStringValue(&requests.FPDFAnnot_GetStringValue{Annotation: one.Annotation, Key: key}); err == nil {
+				c.addText(value.Value)
 			}
 		}
 	}
@@ -161,15 +162,15 @@ func (c *pdfContent) readAnnotations(reader pdfium.Pdfium, page requests.Page) e
 		return err
 	}
 	for _, field := range form.Fields {
-		c.note(strings.Join(field.Values, "\n"))
+		c.addText(strings.Join(field.Values, "\n"))
 		if field.Value != nil {
-			c.note(*field.Value)
+			c.addText(*field.Value)
 		}
 	}
 	return nil
 }
 
-// readFiles takes them one by one, so that bytesMax holds.
+// readFiles extracts the embedded files one by one, so that bytesMax is respected.
 func (c *pdfContent) readFiles(reader pdfium.Pdfium, document references.FPDF_DOCUMENT, bytesMax int) error {
 	all, err := reader.FPDFDoc_GetAttachmentCount(&requests.FPDFDoc_GetAttachmentCount{Document: document})
 	if err != nil {
@@ -197,12 +198,12 @@ func (c *pdfContent) readFiles(reader pdfium.Pdfium, document references.FPDF_DO
 	return nil
 }
 
-func (t *transcript) document(ctx context.Context, file []byte, depth int) {
-	content, err := t.pdf.read(ctx, file, t.room)
+func (t *extraction) addPDF(ctx context.Context, file []byte, depth int) {
+	content, err := t.pdf.read(ctx, file, t.bytesLeft)
 	t.add(content.texts...)
-	t.room -= content.bytes
+	t.bytesLeft -= content.bytes
 	t.partial = t.partial || err != nil || content.partial
 	for _, attached := range content.files {
-		t.packed(ctx, attached.Name, attached.Content, depth)
+		t.addNested(ctx, attached.Name, attached.Content, depth)
 	}
 }

@@ -13,8 +13,8 @@ import (
 	"golang.org/x/text/transform"
 )
 
-// plainText reads UTF-8, UTF-16 behind its mark, or else Windows-1252. plain is false for what is no text.
-func plainText(content []byte) (text string, plain bool) {
+// decodeText decodes UTF-8, UTF-16 with a byte order mark, or else Windows-1252. plain is false for binary content.
+func decodeText(content []byte) (text string, plain bool) {
 	decoder := charmap.Windows1252.NewDecoder()
 	if utf8.Valid(content) {
 		decoder = unicode.UTF8.NewDecoder()
@@ -27,29 +27,30 @@ func plainText(content []byte) (text string, plain bool) {
 }
 
 var (
-	// Word cuts a paragraph into runs wherever somebody stopped typing, and the other formats wherever the style changes.
+	// Word splits a paragraph into runs wherever typing paused, and other formats wherever the style changes.
 	withinParagraph = regexp.MustCompile(`</?(?:(?:w|a):(?:r|t|rPr|rFonts|b|i|sz|szCs|lang|color|proofErr)|text:span|span|b|i|em|strong)\b[^>]*>`)
 	tag             = regexp.MustCompile(`<[^>]*>`)
 	markupBegins    = regexp.MustCompile(`\A\s*<[?!a-zA-Z]`)
 	markdownEscape  = regexp.MustCompile(`\\([[:punct:]])`)
 )
 
-// readings gives a text as it stands and, where it is markup, as it is shown. Both count: an author may stand in an attribute.
-func readings(name, text string) []string {
+// textVariants returns a text as written and, for markup, as displayed. Both matter, because an author's name may be in an attribute.
+// RTF is returned only as displayed.
+func textVariants(name, text string) []string {
 	switch {
 	case strings.HasPrefix(text, `{\rtf`):
-		return []string{richText(text)}
+		return []string{stripRTF(text)}
 	case markupBegins.MatchString(text), strings.HasSuffix(name, ".xml"):
 		return []string{html.UnescapeString(text), html.UnescapeString(tag.ReplaceAllString(withinParagraph.ReplaceAllString(text, ""), " "))}
 	}
 	return []string{text}
 }
 
-var richControl = regexp.MustCompile(`\\u(-?\d{1,5}) ?(?:\\'[[:xdigit:]]{2}|\?)?|\\'([[:xdigit:]]{2})|\\([a-z]+)-?\d* ?|[{}\r\n]`)
+var rtfControl = regexp.MustCompile(`\\u(-?\d{1,5}) ?(?:\\'[[:xdigit:]]{2}|\?)?|\\'([[:xdigit:]]{2})|\\([a-z]+)-?\d* ?|[{}\r\n]`)
 
-func richText(text string) string {
-	return richControl.ReplaceAllStringFunc(text, func(control string) string {
-		parts := richControl.FindStringSubmatch(control)
+func stripRTF(text string) string {
+	return rtfControl.ReplaceAllStringFunc(text, func(control string) string {
+		parts := rtfControl.FindStringSubmatch(control)
 		if number, err := strconv.Atoi(parts[1]); err == nil {
 			return string(rune(uint16(number)))
 		}
@@ -64,11 +65,11 @@ func richText(text string) string {
 	})
 }
 
-// compoundMark begins the files of Word, Excel and Outlook before 2007, and newer ones with a password.
-var compoundMark = []byte{0xd0, 0xcf, 0x11, 0xe0}
+// compoundFileMagic starts Word, Excel and Outlook files from before 2007, and newer ones with a password.
+var compoundFileMagic = []byte{0xd0, 0xcf, 0x11, 0xe0}
 
-// stringsIn reads such a file in each way that its texts may be written, without knowing where they are.
-func stringsIn(content []byte) []string {
+// decodeAllWays decodes a compound file in every encoding that its texts may have, without parsing its structure.
+func decodeAllWays(content []byte) []string {
 	wide := unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM).NewDecoder()
 	narrow, _ := charmap.Windows1252.NewDecoder().Bytes(content)
 	even, _ := wide.Bytes(content)

@@ -1,4 +1,4 @@
-// Package pdftest gives the text of documents that package paper wrote, for tests.
+// Package pdftest extracts the text of documents that package pdf wrote, for tests.
 package pdftest
 
 import (
@@ -9,7 +9,7 @@ import (
 	"unicode/utf16"
 )
 
-// Text gives all that is drawn as text, one stretch a line, in the order in which it was drawn.
+// Text returns all drawn text in drawing order, one segment per line.
 func Text(pdf []byte) string {
 	var all strings.Builder
 	for _, part := range bytes.Split(pdf, []byte("\nstream\n"))[1:] {
@@ -18,19 +18,19 @@ func Text(pdf []byte) string {
 		if err != nil {
 			continue // a picture
 		}
-		// A font ends here early: it is no text, and what was read of it has none.
+		// A font stream may fail to decompress fully, but it contains no text.
 		page, _ := io.ReadAll(reader)
 		for _, drawn := range bytes.Split(page, []byte(" Td ("))[1:] {
 			if stretch, _, is := bytes.Cut(drawn, []byte(") Tj ET")); is {
-				all.WriteString(decoded(stretch) + "\n")
+				all.WriteString(decodeString(stretch) + "\n")
 			}
 		}
 	}
 	return all.String()
 }
 
-// decoded reads a string of a page: two bytes a character, with a backslash before those that mean something.
-func decoded(escaped []byte) string {
+// decodeString decodes a PDF string: UTF-16BE with backslash escapes.
+func decodeString(escaped []byte) string {
 	var raw []byte
 	for i := 0; i < len(escaped); i++ {
 		if escaped[i] == '\\' && i+1 < len(escaped) {

@@ -8,11 +8,12 @@ import (
 	"slices"
 )
 
-// fontBytesMax bounds the font files of this computer that are read.
+// fontBytesMax bounds the size of a system font file.
 const fontBytesMax = 64 << 20
 
-// machineFonts gives where systems keep fonts for the scripts that the program's own fonts lack: those with outlines that the PDF library can embed.
-func machineFonts() []string {
+// systemFontPaths returns where this operating system keeps fonts for the scripts that the built-in fonts lack. It lists only fonts
+// whose outlines the PDF library can embed.
+func systemFontPaths() []string {
 	switch runtime.GOOS {
 	case "windows":
 		folder := filepath.Join(os.Getenv("WINDIR"), "Fonts")
@@ -31,7 +32,7 @@ func machineFonts() []string {
 	}
 }
 
-// readFont reads a font file of this computer; nil where there is none that can be embedded.
+// readFont reads a system font file, or returns nil if it is missing or cannot be embedded.
 func readFont(path string) []byte {
 	about, err := os.Stat(path)
 	if err != nil || about.Size() > fontBytesMax {
@@ -45,11 +46,12 @@ func readFont(path string) []byte {
 }
 
 const (
-	directoryBytes = 12 // before the entries of a font's tables
+	directoryBytes = 12 // the header before a font's table entries
 	entryBytes     = 16
 )
 
-// firstFace gives a font as a file of its own: of a collection, the first one. Nil where its letters are not drawn by TrueType outlines.
+// firstFace returns a font, or the first font of a collection, as a standalone file. It returns nil unless the font has TrueType
+// outlines.
 func firstFace(file []byte) []byte {
 	begin := 0
 	if len(file) > 16 && string(file[:4]) == "ttcf" {

@@ -15,7 +15,7 @@ import (
 	"holdfast/backend/format/pdf/pdftest"
 )
 
-func letter() pdf.Letter {
+func testOptions() pdf.Letter {
 	return pdf.Letter{
 		Organisation: "Harbour Logistics GmbH", Address: []string{"Kai 3", "20457 Hamburg", "+49 40 5550 0100"}, Title: "INC-HAM-00042 VPN",
 		Printed: time.Date(2026, 12, 14, 16, 30, 0, 0, time.UTC),
@@ -37,8 +37,8 @@ func picture(t *testing.T, width, height int) []byte {
 	return file.Bytes()
 }
 
-// keep writes a document where HOLDFAST_PAPER names a folder, to be looked at.
-func keep(t *testing.T, name string, content []byte) {
+// saveForReview saves a document for inspection if HOLDFAST_PAPER names a folder.
+func saveForReview(t *testing.T, name string, content []byte) {
 	t.Helper()
 	if folder := os.Getenv("HOLDFAST_PAPER"); folder != "" {
 		if err := os.WriteFile(folder+"/"+name+".pdf", content, 0o600); err != nil {
@@ -47,7 +47,7 @@ func keep(t *testing.T, name string, content []byte) {
 	}
 }
 
-func written(t *testing.T, p *pdf.Paper) []byte {
+func render(t *testing.T, p *pdf.Paper) []byte {
 	t.Helper()
 	var out bytes.Buffer
 	if err := p.Write(&out); err != nil {
@@ -83,7 +83,7 @@ Close **the client** and *wait* for ` + "`ipsec down all`" + `, then see [the ma
 The end.`
 
 func TestADocumentWithEverythingIsWritten(t *testing.T) {
-	p := pdf.New(letter())
+	p := pdf.New(testOptions())
 	p.Title("Incident INC-HAM-00042", "VPN drops every hour since the update of the client on Thursday, on all laptops of the night shift")
 	p.Fields([]pdf.Field{
 		{
@@ -95,8 +95,8 @@ func TestADocumentWithEverythingIsWritten(t *testing.T) {
 	p.Heading("Photos")
 	p.Pictures([]pdf.Picture{{picture(t, 800, 600), "rack.png"}, {picture(t, 300, 900), "cable.png"}, {[]byte("no picture"), "broken.png"}})
 	p.Signature(pdf.Picture{Content: picture(t, 600, 160), Caption: "Maria Keller, 2026-12-14 16:28"})
-	file := written(t, p)
-	keep(t, "everything", file)
+	file := render(t, p)
+	saveForReview(t, "everything", file)
 	text := pdftest.Text(file)
 	for _, want := range []string{"Harbour Logistics GmbH", "Łódź, Ελλάδα, Київ, Việt Nam", "sudo systemctl restart strongswan", "4500", "Maria Keller, 2026-12-14 16:28", "done ✓"} {
 		if !strings.Contains(text, want) {
@@ -106,7 +106,7 @@ func TestADocumentWithEverythingIsWritten(t *testing.T) {
 }
 
 func TestALongTableGoesOverManyPages(t *testing.T) {
-	at := letter()
+	at := testOptions()
 	at.Landscape, at.German = true, true
 	p := pdf.New(at)
 	p.Title("", "Alle offenen Tickets")
@@ -118,21 +118,21 @@ func TestALongTableGoesOverManyPages(t *testing.T) {
 		)
 	}
 	p.Table(table)
-	keep(t, "table", written(t, p))
+	saveForReview(t, "table", render(t, p))
 }
 
-// A text of 250 kB is one that a record may hold; the library's own way to break lines would take hours.
+// A record may hold 250 kB of text, for which the library's own line breaking would take hours.
 func TestALongTextIsQuick(t *testing.T) {
-	p := pdf.New(letter())
+	p := pdf.New(testOptions())
 	began := time.Now()
 	p.Markdown(strings.Repeat("word and another, ", 14_000)+"\n\n"+strings.Repeat("x", 20_000), true)
-	written(t, p)
+	render(t, p)
 	if took := time.Since(began); took > 20*time.Second {
 		t.Errorf("it took %s", took)
 	}
 }
 
-// A sheet that was begun is used up, and a label of the last row is followed by a new sheet.
+// Printing continues on a partly used sheet, and a new sheet follows the last row.
 func TestLabelsGoOnWhereASheetWasBegun(t *testing.T) {
 	for _, sheet := range pdf.Sheets() {
 		places := sheet.Across * sheet.Down
@@ -143,12 +143,12 @@ func TestLabelsGoOnWhereASheetWasBegun(t *testing.T) {
 		for i := range places {
 			labels = append(labels, pdf.Label{Code: "A-" + strconv.Itoa(10000+i), Name: "Lenovo ThinkPad, Empfang"})
 		}
-		p, err := pdf.Labels(letter(), sheet, 1, labels)
+		p, err := pdf.Labels(testOptions(), sheet, 1, labels)
 		if err != nil {
 			t.Fatal(err)
 		}
-		file := written(t, p)
-		keep(t, "labels-"+sheet.Key, file)
+		file := render(t, p)
+		saveForReview(t, "labels-"+sheet.Key, file)
 		if pages := bytes.Count(file, []byte("/Type /Page\n")); pages != 2 {
 			t.Errorf("%s takes %d pages", sheet.Key, pages)
 		}

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// member is a named part of an object: a text, a list ([]any) or an object ([]member).
+// member is a member of a JSON object. Its value is a string, a list ([]any) or an object ([]member).
 type member struct {
 	name  string
 	value any
@@ -14,10 +14,10 @@ type member struct {
 // objectCell is a text with the heading of its column.
 type objectCell struct{ heading, text string }
 
-// internalHeading is the column of what was said among colleagues only.
+// internalHeading is the column for comments that are marked as internal.
 const internalHeading = "internal notes"
 
-// What programs call the parts of a person or a thing that stands in a record, and of something that was said.
+// The member names that other tools use in nested objects for people, things and comments.
 var (
 	nameNames     = []string{"display_value", "displayname", "display_name", "full_name", "fullname", "name", "title", "label", "value"}
 	addressNames  = []string{"email", "emailaddress", "mail"}
@@ -28,15 +28,15 @@ var (
 	publicNames   = []string{"public", "is_public", "jsdpublic"}
 )
 
-// cellsOf gives the cells that the members of an object fill: a person or a thing by its name, several of them line by line, and each remark in a column of its
-// own.
+// cellsOf flattens an object into cells. A nested person or thing becomes its name, a list has one entry per line, and each comment
+// gets its own column.
 func cellsOf(members []member) (cells []objectCell) {
 	for _, m := range members {
 		switch value := m.value.(type) {
 		case string:
 			cells = append(cells, objectCell{m.name, value})
 		case []member:
-			if name := named(value); name != "" {
+			if name := displayName(value); name != "" {
 				cells = append(cells, objectCell{m.name, name})
 				continue
 			}
@@ -44,13 +44,13 @@ func cellsOf(members []member) (cells []objectCell) {
 				cells = append(cells, objectCell{m.name + " " + inner.heading, inner.text})
 			}
 		case []any:
-			cells = append(cells, listed(m.name, value)...)
+			cells = append(cells, listCells(m.name, value)...)
 		}
 	}
 	return cells
 }
 
-func listed(name string, list []any) (cells []objectCell) {
+func listCells(name string, list []any) (cells []objectCell) {
 	var lines []string
 	for _, one := range list {
 		switch one := one.(type) {
@@ -58,9 +58,9 @@ func listed(name string, list []any) (cells []objectCell) {
 			lines = append(lines, one)
 		case []member:
 			if text := textOf(one, textNames); text != "" {
-				cells = append(cells, remark(name, one, text))
-			} else if called := named(one); called != "" {
-				lines = append(lines, called)
+				cells = append(cells, commentCell(name, one, text))
+			} else if label := displayName(one); label != "" {
+				lines = append(lines, label)
 			}
 		}
 	}
@@ -70,12 +70,12 @@ func listed(name string, list []any) (cells []objectCell) {
 	return cells
 }
 
-// remark gives something that was said as Jira writes it into a cell: time, author and text.
-func remark(heading string, said []member, text string) objectCell {
-	if textOf(said, internalNames) == "true" || textOf(said, publicNames) == "false" {
+// commentCell formats a comment as Jira's CSV export does: time, author and text.
+func commentCell(heading string, comment []member, text string) objectCell {
+	if textOf(comment, internalNames) == "true" || textOf(comment, publicNames) == "false" {
 		heading = internalHeading
 	}
-	when, author := textOf(said, timeNames), textOf(said, authorNames)
+	when, author := textOf(comment, timeNames), textOf(comment, authorNames)
 	if when == "" || strings.Contains(when+author, ";") {
 		return objectCell{heading, text}
 	}
@@ -85,8 +85,8 @@ func remark(heading string, said []member, text string) objectCell {
 	return objectCell{heading, when + ";" + author + ";" + text}
 }
 
-// named gives what people call a person or a thing, with the address behind it; "" where nothing says it.
-func named(of []member) string {
+// displayName returns the name of a nested person or thing, followed by its address if any, or "".
+func displayName(of []member) string {
 	name, address := textOf(of, nameNames), textOf(of, addressNames)
 	if name != "" && address != "" {
 		return name + " <" + address + ">"
@@ -94,7 +94,7 @@ func named(of []member) string {
 	return name + address
 }
 
-// textOf gives the text of the first of several names that an object has.
+// textOf returns the value of the first of the names that the object has.
 func textOf(of []member, names []string) string {
 	for _, name := range names {
 		at := slices.IndexFunc(of, func(m member) bool { return strings.EqualFold(m.name, name) })
@@ -107,7 +107,7 @@ func textOf(of []member, names []string) string {
 				return value
 			}
 		case []member:
-			return named(value)
+			return displayName(value)
 		}
 	}
 	return ""

@@ -8,10 +8,10 @@ import (
 	"unicode/utf8"
 )
 
-// openSeparated opens text: cells that are separated by one character, or JSON.
-func openSeparated(from io.ReadSeeker, size int64, options Options) (*Table, error) {
+// openText opens a text file: delimited text such as CSV, or JSON.
+func openText(from io.ReadSeeker, size int64, options Options) (*Table, error) {
 	if size > FileBytesMax {
-		return nil, tooLarge("The file", FileBytesMax)
+		return nil, tooLargeError("The file", FileBytesMax)
 	}
 	t := &Table{Options: options}
 	if err := t.findEncoding(from); err != nil || t.Question != nil {
@@ -20,7 +20,7 @@ func openSeparated(from io.ReadSeeker, size int64, options Options) (*Table, err
 	if err := rewind(from); err != nil {
 		return nil, err
 	}
-	if beginsObjects(decoded(from, t.Encoding)) {
+	if looksLikeJSONObjects(newDecoder(from, t.Encoding)) {
 		return t, t.openObjects(from)
 	}
 	if err := t.findSeparator(from); err != nil || t.Question != nil {
@@ -30,19 +30,19 @@ func openSeparated(from io.ReadSeeker, size int64, options Options) (*Table, err
 		return nil, err
 	}
 	separator, _ := utf8.DecodeRuneInString(t.Separator)
-	rows := newSeparated(decoded(from, t.Encoding), separator)
+	rows := newDelimitedReader(newDecoder(from, t.Encoding), separator)
 	rows.skipDeclaration()
-	return t, t.headed(rows)
+	return t, t.readHeadings(rows)
 }
 
 func (t *Table) findEncoding(from io.ReadSeeker) error {
 	if t.Encoding != "" {
 		if _, known := encodings[t.Encoding]; !known {
-			return unreadable("The encoding "+t.Encoding+" is not known. Use utf-8, utf-16le, utf-16be or a code page such as windows-1252.", nil)
+			return invalidFileError("The encoding "+t.Encoding+" is not known. Use utf-8, utf-16le, utf-16be or a code page such as windows-1252.", nil)
 		}
 		return nil
 	}
-	letters, err := survey(from)
+	stats, err := scanBytes(from)
 	if err != nil {
 		return err
 	}
@@ -54,50 +54,50 @@ func (t *Table) findEncoding(from io.ReadSeeker) error {
 	if err != nil && !errors.Is(err, io.ErrUnexpectedEOF) && !errors.Is(err, io.EOF) {
 		return err
 	}
-	t.Encoding, t.Question = encodingOf(start[:n], letters)
+	t.Encoding, t.Question = detectEncoding(start[:n], stats)
 	return nil
 }
 
-// separated reads rows of separated text. A quote counts at the beginning of a cell only, so that 13" stays 13".
-type separated struct {
+// delimitedReader reads rows of delimited text. A quote is special only at the start of a cell, so that 13" stays 13".
+type delimitedReader struct {
 	from      *bufio.Reader
 	separator rune
-	line      int // that comes next
+	line      int // the number of the next line
 }
 
-func newSeparated(from io.Reader, separator rune) *separated {
-	return &separated{from: bufio.NewReaderSize(from, 64<<10), separator: separator, line: 1}
+func newDelimitedReader(from io.Reader, separator rune) *delimitedReader {
+	return &delimitedReader{from: bufio.NewReaderSize(from, 64<<10), separator: separator, line: 1}
 }
 
-// skipDeclaration passes over a first line such as "sep=;", which Excel reads and people never see.
-func (s *separated) skipDeclaration() {
+// skipDeclaration skips a first line such as "sep=;", which Excel reads and does not display.
+func (s *delimitedReader) skipDeclaration() {
 	start, err := s.from.Peek(len("sep=;\n"))
 	if err != nil && len(start) < len("sep=;") {
 		return
 	}
 	if _, declared := declaredSeparator(string(start)); declared {
-		// What was peeked at can be passed over.
+		// The line was already peeked at, so this cannot fail.
 		_, _ = s.from.ReadString('\n')
 		s.line++
 	}
 }
 
-// cell states of the reader.
+// The reader's states within a cell.
 const (
-	beginning = iota // of a cell
-	plain
+	cellStart = iota
+	unquoted
 	quoted
-	closed // behind the closing quote
+	afterQuote // after the closing quote
 )
 
-func (s *separated) next() (Row, error) {
+func (s *delimitedReader) next() (Row, error) {
 	row := Row{Line: s.line}
 	var cell strings.Builder
-	state, bytes := beginning, 0
+	state, bytes := cellStart, 0
 	finish := func() {
-		row.Cells = append(row.Cells, unguarded(cell.String()))
+		row.Cells = append(row.Cells, unescapeFormula(cell.String()))
 		cell.Reset()
-		state = beginning
+		state = cellStart
 	}
 	for {
 		r, size, err := s.from.ReadRune()
@@ -115,14 +115,14 @@ func (s *separated) next() (Row, error) {
 			return Row{}, err
 		}
 		if bytes += size; bytes > RowBytesMax {
-			return Row{}, unreadable("A row is longer than 1 MB: probably a quote is opened in line "+itoa(row.Line)+" and never closed. Mend that line.", nil)
+			return Row{}, invalidFileError("A row is longer than 1 MB: probably a quote is opened in line "+itoa(row.Line)+" and never closed. Mend that line.", nil)
 		}
 		if r == '\n' {
 			s.line++
 		}
 		switch {
 		case state == quoted && r == '"':
-			state = closed
+			state = afterQuote
 		case state == quoted:
 			cell.WriteRune(r)
 		case r == s.separator:
@@ -130,15 +130,15 @@ func (s *separated) next() (Row, error) {
 		case r == '\n':
 			finish()
 			return row, nil
-		case state == beginning && r == '"':
+		case state == cellStart && r == '"':
 			state = quoted
-		case state == closed && r == '"':
+		case state == afterQuote && r == '"':
 			cell.WriteByte('"')
 			state = quoted
-		case state == closed && r == ' ':
+		case state == afterQuote && r == ' ':
 		default:
 			cell.WriteRune(r)
-			state = plain
+			state = unquoted
 		}
 	}
 }

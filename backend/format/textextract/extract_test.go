@@ -27,13 +27,13 @@ func zipped(t testing.TB, name, content string) string {
 	return file.String()
 }
 
-func mailed(name, content string) string {
+func mailWith(name, content string) string {
 	return "Received: by a\r\n\tfor b\r\nFrom: a@n.example\r\nMIME-Version: 1.0\r\nContent-Type: multipart/mixed; boundary=b\r\n\r\n--b\r\n\r\nSee there\r\n--b\r\n" +
 		"Content-Disposition: attachment; filename=" + name + "\r\nContent-Type: application/octet-stream\r\nContent-Transfer-Encoding: base64\r\n\r\n" +
 		base64.StdEncoding.EncodeToString([]byte(content)) + "\r\n--b--\r\n"
 }
 
-func printed(t *testing.T, write func(*fpdf.Fpdf)) string {
+func buildPDF(t *testing.T, write func(*fpdf.Fpdf)) string {
 	t.Helper()
 	document := fpdf.New("P", "mm", "A4", "")
 	document.AddUTF8FontFromBytes("Go", "", goregular.TTF)
@@ -47,25 +47,25 @@ func printed(t *testing.T, write func(*fpdf.Fpdf)) string {
 	return file.String()
 }
 
-func saying(text string) func(*fpdf.Fpdf) {
+func withText(text string) func(*fpdf.Fpdf) {
 	return func(d *fpdf.Fpdf) { d.MultiCell(0, 5, text, "", "L", false) }
 }
 
 const word = `<w:p><w:r><w:t>Eva L</w:t></w:r><w:r w:rsidR="1"><w:t>&#252;nd</w:t></w:r></w:p>`
 
-// filledIn has a form with one field, and no table of its objects: readers make that anew.
-const filledIn = "%PDF-1.4\n1 0 obj<</Type/Catalog/Pages 2 0 R/AcroForm<</Fields[4 0 R]>>>>endobj\n2 0 obj<</Type/Pages/Kids[3 0 R]/Count 1>>endobj\n" +
+// pdfWithForm has a form with one field and no cross-reference table, which readers rebuild.
+const pdfWithForm = "%PDF-1.4\n1 0 obj<</Type/Catalog/Pages 2 0 R/AcroForm<</Fields[4 0 R]>>>>endobj\n2 0 obj<</Type/Pages/Kids[3 0 R]/Count 1>>endobj\n" +
 	"3 0 obj<</Type/Page/Parent 2 0 R/MediaBox[0 0 200 200]/Annots[4 0 R]>>endobj\n" +
 	"4 0 obj<</Type/Annot/Subtype/Widget/FT/Tx/T(name)/V(Eva L\\374nd)/Rect[0 0 99 20]>>endobj\ntrailer<</Root 1 0 R>>"
 
-const withFile = "%PDF-1.4\n1 0 obj<</Type/Catalog/Pages 2 0 R/Names<</EmbeddedFiles<</Names[(a)<</F(a.txt)/EF<</F 4 0 R>>>>]>>>>>>endobj\n" +
+const pdfWithFile = "%PDF-1.4\n1 0 obj<</Type/Catalog/Pages 2 0 R/Names<</EmbeddedFiles<</Names[(a)<</F(a.txt)/EF<</F 4 0 R>>>>]>>>>>>endobj\n" +
 	"2 0 obj<</Type/Pages/Kids[3 0 R]/Count 1>>endobj\n3 0 obj<</Type/Page/Parent 2 0 R/MediaBox[0 0 200 200]>>endobj\n" +
 	"4 0 obj<</Length 9>>stream\nEva Lünd\nendstream\nendobj\ntrailer<</Root 1 0 R>>"
 
 func TestWordsOfFilesAsPeopleSaveThem(t *testing.T) {
 	reader := &Reader{}
 	defer reader.Close()
-	letter := printed(t, saying("Dear Eva Lünd,"))
+	letter := buildPDF(t, withText("Dear Eva Lünd,"))
 	files := map[string]string{
 		"UTF-8":            "Eva Lünd",
 		"Windows-1252":     "Eva L\xfcnd",
@@ -79,14 +79,14 @@ func TestWordsOfFilesAsPeopleSaveThem(t *testing.T) {
 		"mail":             "From: a@n.example\nContent-Type: text/plain; charset=utf-8\nContent-Transfer-Encoding: quoted-printable\n\nEva L=C3=BC=\nnd",
 		"mail's sender":    "From: =?utf-8?q?Eva_L=C3=BCnd?= <a@n.example>\nMessage-ID: <1@n.example>\n\nHello",
 		"PDF":              letter,
-		"PDF in a mail":    mailed("letter.pdf", letter),
+		"PDF in a mail":    mailWith("letter.pdf", letter),
 		"PDF in a ZIP":     zipped(t, "letter.pdf", letter),
-		"PDF, two lines":   printed(t, saying("Dear Eva\nLünd")),
-		"PDF, divided":     printed(t, saying("With thanks to Eva Lü-\nnd and others")),
-		"PDF's author":     printed(t, func(d *fpdf.Fpdf) { d.SetAuthor("Eva Lünd", true) }),
-		"PDF's form":       filledIn,
-		"file in a PDF":    withFile,
-		"PDF not to print": printed(t, func(d *fpdf.Fpdf) { d.SetProtection(0, "", "owner"); saying("Eva Lünd")(d) }),
+		"PDF, two lines":   buildPDF(t, withText("Dear Eva\nLünd")),
+		"PDF, divided":     buildPDF(t, withText("With thanks to Eva Lü-\nnd and others")),
+		"PDF's author":     buildPDF(t, func(d *fpdf.Fpdf) { d.SetAuthor("Eva Lünd", true) }),
+		"PDF's form":       pdfWithForm,
+		"file in a PDF":    pdfWithFile,
+		"PDF not to print": buildPDF(t, func(d *fpdf.Fpdf) { d.SetProtection(0, "", "owner"); withText("Eva Lünd")(d) }),
 	}
 	for name, content := range files {
 		words, whole := reader.Words(t.Context(), []byte(content))
@@ -101,9 +101,9 @@ func TestWordsOfFilesAsPeopleSaveThem(t *testing.T) {
 	}
 	partly := map[string]string{
 		"picture":             "\x89PNG\r\n\x1a\n\x00\x00",
-		"scan":                printed(t, func(d *fpdf.Fpdf) { d.Rect(10, 10, 50, 50, "F") }),
-		"PDF with a password": printed(t, func(d *fpdf.Fpdf) { d.SetProtection(0, "secret", "owner"); saying("Eva Lünd")(d) }),
-		"file that PDFium does not find": printed(t, func(d *fpdf.Fpdf) {
+		"scan":                buildPDF(t, func(d *fpdf.Fpdf) { d.Rect(10, 10, 50, 50, "F") }),
+		"PDF with a password": buildPDF(t, func(d *fpdf.Fpdf) { d.SetProtection(0, "secret", "owner"); withText("Eva Lünd")(d) }),
+		"file that PDFium does not find": buildPDF(t, func(d *fpdf.Fpdf) {
 			d.SetAttachments([]fpdf.Attachment{{Filename: "a.txt", Content: []byte("Eva Lünd")}})
 		}),
 		"half a PDF": letter[:200],
@@ -116,7 +116,7 @@ func TestWordsOfFilesAsPeopleSaveThem(t *testing.T) {
 		}
 	}
 
-	long := printed(t, saying(strings.Repeat("Seconds go by until all of this is read.\n", 100_000)))
+	long := buildPDF(t, withText(strings.Repeat("Seconds go by until all of this is read.\n", 100_000)))
 	for _, patience := range []time.Duration{0, 50 * time.Millisecond} {
 		ending, end := context.WithTimeout(t.Context(), patience)
 		if _, err := reader.pdf.read(ending, []byte(long), BytesMax); err == nil {
@@ -131,7 +131,7 @@ func TestWordsOfFilesAsPeopleSaveThem(t *testing.T) {
 
 func TestOldOfficeFilesGiveWhatCanBeMadeOut(t *testing.T) {
 	for _, content := range []string{"\x00Eva L\xfcnd\x00", "E\x00v\x00a\x00 \x00L\x00\xfc\x00n\x00d\x00", "\x01E\x00v\x00a\x00 \x00L\x00\xfc\x00n\x00d\x00"} {
-		words, whole := new(Reader).Words(t.Context(), []byte(string(compoundMark)+content))
+		words, whole := new(Reader).Words(t.Context(), []byte(string(compoundFileMagic)+content))
 		if whole || !strings.Contains(words, "Eva Lünd") {
 			t.Errorf("whole is %v of %q", whole, words)
 		}
@@ -139,7 +139,7 @@ func TestOldOfficeFilesGiveWhatCanBeMadeOut(t *testing.T) {
 }
 
 func FuzzWords(f *testing.F) {
-	for _, seed := range []string{`{\rtf1 \u-3?\'fc}`, "<a b='c'>&#1;", mailed("a.zip", zipped(f, "a.xml", word)), string(compoundMark)} {
+	for _, seed := range []string{`{\rtf1 \u-3?\'fc}`, "<a b='c'>&#1;", mailWith("a.zip", zipped(f, "a.xml", word)), string(compoundFileMagic)} {
 		f.Add([]byte(seed))
 	}
 	reader := &Reader{}

@@ -11,11 +11,11 @@ import (
 	"unicode"
 )
 
-// lists are the names under which programs hand out their records when these stand in an object with other facts.
-var lists = []string{"result", "results", "records", "data", "items", "rows", "value", "issues", "tickets", "incidents", "requests", "assets", "users"}
+// listMemberNames are the names under which tools put the list of records inside a wrapper object.
+var listMemberNames = []string{"result", "results", "records", "data", "items", "rows", "value", "issues", "tickets", "incidents", "requests", "assets", "users"}
 
-// beginsObjects reports whether text is JSON that holds objects: one after the other, or in a list.
-func beginsObjects(from io.Reader) bool {
+// looksLikeJSONObjects reports whether a text starts with a JSON object or a list of objects.
+func looksLikeJSONObjects(from io.Reader) bool {
 	reader := bufio.NewReader(from)
 	signs := ""
 	for len(signs) < 2 {
@@ -30,7 +30,8 @@ func beginsObjects(from io.Reader) bool {
 	return signs == `{"` || signs == "[{"
 }
 
-// openObjects makes a table of objects: what they call their members are the headings. It reads all of them once, as the last may have one more.
+// openObjects opens JSON objects as a table whose headings are the member names. Unless the columns are known, it first reads every
+// object, because the last may add a member.
 func (t *Table) openObjects(from io.ReadSeeker) error {
 	t.HeadingLine = 1
 	columns := &objectColumns{at: map[string][]int{}}
@@ -42,7 +43,7 @@ func (t *Table) openObjects(from io.ReadSeeker) error {
 			return err
 		}
 	}
-	all, err := t.objects(from)
+	all, err := t.newObjectReader(from)
 	if err != nil {
 		return err
 	}
@@ -52,68 +53,68 @@ func (t *Table) openObjects(from io.ReadSeeker) error {
 }
 
 func (t *Table) findColumns(from io.ReadSeeker, columns *objectColumns) error {
-	all, err := t.objects(from)
+	all, err := t.newObjectReader(from)
 	if err != nil {
 		return err
 	}
 	for {
-		members, _, err := all.object()
+		members, _, err := all.readObject()
 		if errors.Is(err, io.EOF) {
 			break
 		}
 		if err != nil {
 			return err
 		}
-		columns.place(members, func(int, string) {})
+		columns.assign(members, func(int, string) {})
 		if len(columns.headings) > ColumnsMax {
-			return unreadable("The table has more than 1,000 columns. Leave out those that are not needed.", nil)
+			return invalidFileError("The table has more than 1,000 columns. Leave out those that are not needed.", nil)
 		}
 	}
 	if len(columns.headings) == 0 {
-		return unreadable("The file is JSON without a list of records. Save the list as CSV or XLSX, and choose that file.", nil)
+		return invalidFileError("The file is JSON without a list of records. Save the list as CSV or XLSX, and choose that file.", nil)
 	}
 	return nil
 }
 
-// objects begins to read at the first object.
-func (t *Table) objects(from io.ReadSeeker) (*objects, error) {
-	begin := func() (*objects, error) {
+// newObjectReader returns a reader positioned at the first record.
+func (t *Table) newObjectReader(from io.ReadSeeker) (*objectReader, error) {
+	begin := func() (*objectReader, error) {
 		if err := rewind(from); err != nil {
 			return nil, err
 		}
-		text := &counted{from: withoutMark(decoded(from, t.Encoding)), line: 1}
+		text := &lineCounter{from: skipBOM(newDecoder(from, t.Encoding)), line: 1}
 		decoder := json.NewDecoder(text)
 		decoder.UseNumber()
-		return &objects{text: text, decoder: decoder}, nil
+		return &objectReader{text: text, decoder: decoder}, nil
 	}
 	all, err := begin()
 	if err != nil {
 		return nil, err
 	}
-	if found, err := all.enter(); found || err != nil {
+	if found, err := all.enterList(); found || err != nil {
 		return all, err
 	}
 	return begin()
 }
 
-func withoutMark(from io.Reader) io.Reader {
+func skipBOM(from io.Reader) io.Reader {
 	reader := bufio.NewReader(from)
 	if r, _, err := reader.ReadRune(); err == nil && r != '\ufeff' {
-		// It was read a moment ago.
+		// The rune was just read, so this cannot fail.
 		_ = reader.UnreadRune()
 	}
 	return reader
 }
 
-// counted tells in which line a place of a text lies.
-type counted struct {
+// lineCounter is a reader that maps byte offsets to line numbers.
+type lineCounter struct {
 	from   io.Reader
 	read   int64
-	breaks []int64 // places of the line breaks behind line
+	breaks []int64 // offsets of the line breaks that line does not count yet
 	line   int
 }
 
-func (c *counted) Read(into []byte) (int, error) {
+func (c *lineCounter) Read(into []byte) (int, error) {
 	n, err := c.from.Read(into)
 	for i, b := range into[:n] {
 		if b == '\n' {
@@ -124,7 +125,8 @@ func (c *counted) Read(into []byte) (int, error) {
 	return n, err
 }
 
-func (c *counted) lineAt(place int64) int {
+// lineAt returns the line of a byte offset. Offsets must not decrease between calls.
+func (c *lineCounter) lineAt(place int64) int {
 	for len(c.breaks) > 0 && c.breaks[0] < place {
 		c.breaks = c.breaks[1:]
 		c.line++
@@ -132,17 +134,18 @@ func (c *counted) lineAt(place int64) int {
 	return c.line
 }
 
-// objects reads the objects of a file one by one.
-type objects struct {
-	text    *counted
+// objectReader reads the objects of a file one by one.
+type objectReader struct {
+	text    *lineCounter
 	decoder *json.Decoder
 }
 
-// enter goes to the first object of a list, which may stand in an object of its own. It reports false where there is none: each object is a record then.
-func (o *objects) enter() (bool, error) {
+// enterList moves to the first element of the list of records, which may be inside a wrapper object. It returns false if there is no
+// such list; each top-level object is then a record.
+func (o *objectReader) enterList() (bool, error) {
 	first, err := o.decoder.Token()
 	if err != nil {
-		return false, o.damaged(err)
+		return false, o.syntaxError(err)
 	}
 	if first == json.Delim('[') {
 		return true, nil
@@ -150,12 +153,12 @@ func (o *objects) enter() (bool, error) {
 	for o.decoder.More() {
 		name, err := o.decoder.Token()
 		if err != nil {
-			return false, o.damaged(err)
+			return false, o.syntaxError(err)
 		}
-		if written, _ := name.(string); slices.Contains(lists, strings.ToLower(written)) {
+		if written, _ := name.(string); slices.Contains(listMemberNames, strings.ToLower(written)) {
 			token, err := o.decoder.Token()
 			if err != nil {
-				return false, o.damaged(err)
+				return false, o.syntaxError(err)
 			}
 			if token == json.Delim('[') {
 				return true, nil
@@ -167,18 +170,18 @@ func (o *objects) enter() (bool, error) {
 		}
 		var passed json.RawMessage
 		if err := o.decoder.Decode(&passed); err != nil {
-			return false, o.damaged(err)
+			return false, o.syntaxError(err)
 		}
 	}
 	return false, nil
 }
 
-func (o *objects) damaged(err error) error {
-	return unreadable(fmt.Sprintf("The file is no JSON any more behind line %d. Save it again, or mend that line.", o.text.lineAt(o.decoder.InputOffset())), err)
+func (o *objectReader) syntaxError(err error) error {
+	return invalidFileError(fmt.Sprintf("The file is no JSON any more behind line %d. Save it again, or mend that line.", o.text.lineAt(o.decoder.InputOffset())), err)
 }
 
-// object gives the members of the next object, in the order in which they are written; io.EOF ends the list.
-func (o *objects) object() (members []member, line int, err error) {
+// readObject returns the members of the next object in their written order, or io.EOF at the end of the list.
+func (o *objectReader) readObject() (members []member, line int, err error) {
 	if !o.decoder.More() {
 		return nil, 0, io.EOF
 	}
@@ -187,27 +190,27 @@ func (o *objects) object() (members []member, line int, err error) {
 		return nil, 0, io.EOF
 	}
 	if err != nil {
-		return nil, 0, o.damaged(err)
+		return nil, 0, o.syntaxError(err)
 	}
 	line = o.text.lineAt(o.decoder.InputOffset())
 	if token != json.Delim('{') {
-		return nil, line, unreadable(fmt.Sprintf("In line %d stands no record. Save the list as CSV or XLSX, and choose that file.", line), nil)
+		return nil, line, invalidFileError(fmt.Sprintf("In line %d stands no record. Save the list as CSV or XLSX, and choose that file.", line), nil)
 	}
-	if members, err = o.members(); err != nil {
-		return nil, line, o.damaged(err)
+	if members, err = o.readMembers(); err != nil {
+		return nil, line, o.syntaxError(err)
 	}
 	return members, line, nil
 }
 
-// members reads what stands between the braces of an object.
-func (o *objects) members() (all []member, err error) {
+// readMembers reads the members of an object after its opening brace.
+func (o *objectReader) readMembers() (all []member, err error) {
 	for o.decoder.More() {
 		name, err := o.decoder.Token()
 		if err != nil {
 			return nil, err
 		}
 		written, _ := name.(string)
-		value, err := o.value()
+		value, err := o.readValue()
 		if err != nil {
 			return nil, err
 		}
@@ -217,19 +220,19 @@ func (o *objects) members() (all []member, err error) {
 	return all, err
 }
 
-// value reads a text, a list ([]any) or an object ([]member). Numbers are as they are written, and null is an empty text.
-func (o *objects) value() (any, error) {
+// readValue reads a string, a list ([]any) or an object ([]member). Numbers keep their written form, and null becomes "".
+func (o *objectReader) readValue() (any, error) {
 	token, err := o.decoder.Token()
 	if err != nil {
 		return nil, err
 	}
 	switch token {
 	case json.Delim('{'):
-		return o.members()
+		return o.readMembers()
 	case json.Delim('['):
 		list := []any{}
 		for o.decoder.More() {
-			one, err := o.value()
+			one, err := o.readValue()
 			if err != nil {
 				return nil, err
 			}
@@ -243,17 +246,17 @@ func (o *objects) value() (any, error) {
 	return fmt.Sprint(token), nil
 }
 
-// objectColumns say in which columns the members of objects stand. What comes several times in an object has as many columns of one name.
+// objectColumns assigns members to columns. A heading that occurs several times in one object gets that many columns.
 type objectColumns struct {
 	headings []string
 	at       map[string][]int
 }
 
-// place tells put of each text and its column.
-func (c *objectColumns) place(members []member, put func(column int, text string)) {
+// assign calls put with the column and text of each cell of an object, adding columns as needed.
+func (c *objectColumns) assign(members []member, put func(column int, text string)) {
 	used := map[string]int{}
 	for _, cell := range cellsOf(members) {
-		heading := strings.Join(strings.Fields(cleaned(cell.heading)), " ")
+		heading := strings.Join(strings.Fields(cleanCell(cell.heading)), " ")
 		nth := used[heading]
 		used[heading]++
 		if nth == len(c.at[heading]) {
@@ -269,17 +272,17 @@ func (c *objectColumns) add(heading string) {
 }
 
 type objectRows struct {
-	objects *objects
+	objects *objectReader
 	columns *objectColumns
 }
 
 func (o *objectRows) next() (Row, error) {
-	members, line, err := o.objects.object()
+	members, line, err := o.objects.readObject()
 	if err != nil {
 		return Row{}, err
 	}
 	row := Row{Line: line, Cells: make([]string, len(o.columns.headings))}
-	o.columns.place(members, func(column int, text string) {
+	o.columns.assign(members, func(column int, text string) {
 		if column < len(row.Cells) { // the file may have changed since its headings were read
 			row.Cells[column] = text
 		}

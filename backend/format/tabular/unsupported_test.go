@@ -10,8 +10,8 @@ import (
 	"holdfast/backend/format/tabular"
 )
 
-// packed gives an archive with files of these names.
-func packed(t *testing.T, names ...string) string {
+// zipWith returns an archive with files of these names.
+func zipWith(t *testing.T, names ...string) string {
 	t.Helper()
 	var file bytes.Buffer
 	archive := zip.NewWriter(&file)
@@ -36,11 +36,11 @@ func TestAFileThatIsNoTableIsCalledWhatItIs(t *testing.T) {
 		"BM\x36\x00\x00\x00\x00":          "a picture",
 		old + strings.Repeat("\x00", 600): "before 2007",
 		locked:                            "has a password",
-		packed(t, "mimetype", "content.xml", "META-INF/manifest.xml"): "OpenDocument table (.ods)",
-		packed(t, "[Content_Types].xml", "word/document.xml"):         "a text document",
-		packed(t, "tickets.csv"):                                      "is packed",
-		"\x1f\x8b\x08\x00\x00":                                        "is packed",
-		"<html><table><tr><td>Number</td></tr></table>":               "a web page",
+		zipWith(t, "mimetype", "content.xml", "META-INF/manifest.xml"): "OpenDocument table (.ods)",
+		zipWith(t, "[Content_Types].xml", "word/document.xml"):         "a text document",
+		zipWith(t, "tickets.csv"):                                      "is packed",
+		"\x1f\x8b\x08\x00\x00":                                         "is packed",
+		"<html><table><tr><td>Number</td></tr></table>":                "a web page",
 	} {
 		_, err := tabular.Open(strings.NewReader(file), tabular.Options{})
 		if !strings.Contains(fault.SentenceOf(err), want) || !strings.Contains(fault.SentenceOf(err), ". ") {

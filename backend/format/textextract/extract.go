@@ -1,0 +1,113 @@
+// Package textextract extracts the words of a file, so that it can be searched for a person's name. Order and layout are not preserved.
+package textextract
+
+import (
+	"archive/zip"
+	"bytes"
+	"context"
+	"errors"
+	"io"
+	"regexp"
+	"strings"
+
+	"holdfast/backend/format/mail"
+)
+
+// BytesMax bounds how much is extracted from a file, including everything nested in it.
+const BytesMax = 32 << 20
+
+// depthMax bounds the nesting of files, such as a document in a ZIP in a forwarded mail in a mail.
+const depthMax = 5
+
+// Reader extracts text from one file at a time. The zero value is ready to use; it is not safe for concurrent use. The first PDF costs
+// a few seconds and about 300 MB, which Close frees.
+type Reader struct{ pdf pdfEngine }
+
+// Close frees the PDF engine.
+func (r *Reader) Close() error { return r.pdf.close() }
+
+// Words returns the text of a text file, web page, mail, PDF, office document or ZIP, including that of nested files. complete is false
+// if text may have been missed: in an image, a scanned page, an old office format, a password-protected file, or beyond BytesMax.
+func (r *Reader) Words(ctx context.Context, content []byte) (words string, complete bool) {
+	t := &extraction{pdf: &r.pdf, bytesLeft: BytesMax}
+	t.addFile(ctx, "", content, 0)
+	return t.words.String(), !t.partial
+}
+
+// extraction collects the text of one file.
+type extraction struct {
+	pdf       *pdfEngine
+	words     strings.Builder
+	bytesLeft int // bytes that may still be unpacked
+	partial   bool
+}
+
+func (t *extraction) add(texts ...string) {
+	for _, text := range texts {
+		t.words.WriteString(text)
+		t.words.WriteByte('\n')
+	}
+}
+
+var mailHead = regexp.MustCompile(`(?i)\A(?:[!-9;-~]+:.*\n(?:[ \t].*\n)*)*?(?:mime-version|content-type|message-id):`)
+
+func (t *extraction) addFile(ctx context.Context, name string, content []byte, depth int) {
+	t.add(name)
+	if depth > depthMax || t.bytesLeft <= 0 || ctx.Err() != nil {
+		t.partial = true
+		return
+	}
+	if packed, err := zip.NewReader(bytes.NewReader(content), int64(len(content))); err == nil {
+		t.addArchive(ctx, packed, depth)
+		return
+	}
+	switch {
+	case isPDF(content):
+		t.addPDF(ctx, content, depth)
+	case bytes.HasPrefix(content, compoundFileMagic):
+		t.add(decodeAllWays(content)...)
+		t.partial = true
+	case mailHead.Match(content[:min(len(content), 64<<10)]):
+		t.addMail(ctx, content, depth)
+	default:
+		text, plain := decodeText(content)
+		t.add(textVariants(name, text)...)
+		t.partial = t.partial || !plain
+	}
+}
+
+func (t *extraction) addArchive(ctx context.Context, packed *zip.Reader, depth int) {
+	for _, file := range packed.File {
+		content, err := readZipEntry(file, t.bytesLeft)
+		t.partial = t.partial || err != nil
+		t.addNested(ctx, file.Name, content, depth)
+	}
+}
+
+func readZipEntry(file *zip.File, bytesMax int) ([]byte, error) {
+	part, err := file.Open()
+	if err != nil {
+		return nil, err
+	}
+	content, err := io.ReadAll(io.LimitReader(part, int64(bytesMax)))
+	return content, errors.Join(err, part.Close())
+}
+
+// addNested extracts a file that was contained in another, charging it to the size limit.
+func (t *extraction) addNested(ctx context.Context, name string, content []byte, depth int) {
+	t.bytesLeft -= len(content)
+	t.addFile(ctx, name, content, depth+1)
+}
+
+func (t *extraction) addMail(ctx context.Context, content []byte, depth int) {
+	source, _ := decodeText(content)
+	message := mail.Read(content)
+	t.add(source, message.Subject, message.From.Name, markdownEscape.ReplaceAllString(message.Text, "$1"))
+	for _, other := range message.Others {
+		t.add(other.Name)
+	}
+	for _, file := range message.Files {
+		t.addNested(ctx, file.Name, file.Content, depth)
+	}
+	t.partial = t.partial || message.Partial
+}
