@@ -100,12 +100,12 @@ export const api = {
   supplierScore: (id: string, zone: string, signal?: Signal) =>
     get('/suppliers/{id}/score', { path: { id }, query: { zone }, signal }),
   expirations: (query: QueryOf<'/endings'>, signal?: Signal) => get('/endings', { query, signal }),
-  expirationsExportUrl: (query: QueryOf<'/endings/export'> & QueryOf<'/endings'>) =>
+  expirationsExportUrl: (query: QueryOf<'/endings/export'>) =>
     urlOf('/endings/export', { query }),
   assetValue: (id: string, zone: string, signal?: Signal) =>
     get('/assets/{id}/value', { path: { id }, query: { zone }, signal }),
   assetValues: (query: QueryOf<'/assets/values'>, signal?: Signal) => get('/assets/values', { query, signal }),
-  assetValuesExportUrl: (query: QueryOf<'/assets/values/export'> & QueryOf<'/assets/values'>) =>
+  assetValuesExportUrl: (query: QueryOf<'/assets/values/export'>) =>
     urlOf('/assets/values/export', { query }),
   articlesToReview: (signal?: Signal) => get('/articles/waiting', { signal }),
   cannedResponses: (id: string, signal?: Signal) => get('/records/{id}/replies', { path: { id }, signal }),

@@ -17,12 +17,12 @@ const change = (part: Partial<ChangeEvent>): ChangeEvent => ({
 });
 
 describe('urlOf', () => {
-  it('repeats lists, and leaves out what is empty', () => {
+  it('repeats lists, leaves out what is empty, and keeps false', () => {
     expect(
       urlOf('/records', {
         query: { view: 'open', kind: ['incident', 'request'], q: '', limit: 50, loose: false, cursor: undefined },
       }),
-    ).toBe('/api/v1/records?view=open&kind=incident&kind=request&limit=50');
+    ).toBe('/api/v1/records?view=open&kind=incident&kind=request&limit=50&loose=false');
     expect(urlOf('/me')).toBe('/api/v1/me');
   });
 

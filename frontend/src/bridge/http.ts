@@ -73,11 +73,11 @@ export function fitsKeepalive(body: unknown): boolean {
 
 type QueryValue = string | number | boolean | readonly string[] | undefined;
 
-/** Repeats a parameter for each item of a list, and leaves out undefined, '' and false. */
+/** Repeats a parameter for each item of a list, and leaves out undefined and ''. A parameter may default to true, so false is sent. */
 function serializeQuery(query: object): string {
   const search = new URLSearchParams();
   for (const [name, value] of Object.entries<QueryValue>({ ...query })) {
-    if (value === undefined || value === '' || value === false) continue;
+    if (value === undefined || value === '') continue;
     for (const item of [value].flat()) search.append(name, String(item));
   }
   return search.toString();

@@ -78,14 +78,15 @@ type ValueList struct {
 	Assets   []ValueLine `json:"assets" doc:"highest value first, at most 500; the export has all"`
 }
 
-type bookValuesInput struct {
+// BookValuesInput is exported because the router ignores the parameters of an unexported embedded struct.
+type BookValuesInput struct {
 	api.Zoned
 	Year  int    `query:"year" doc:"the calendar year in which the fiscal year begins; left out: the present one" minimum:"0" maximum:"9999"`
 	Class string `query:"class" doc:"only assets of this class"`
 }
 
 type bookValuesExportInput struct {
-	bookValuesInput
+	BookValuesInput
 	api.TableFile
 }
 
@@ -144,7 +145,7 @@ func (s routes) getDepreciationSchedule(ctx context.Context, in *depreciationInp
 // maxBookValueLines limits the assets in a response. The totals cover all assets.
 const maxBookValueLines = 500
 
-func (s routes) listBookValues(ctx context.Context, in *bookValuesInput) (*api.Body[ValueList], error) {
+func (s routes) listBookValues(ctx context.Context, in *BookValuesInput) (*api.Body[ValueList], error) {
 	v, err := s.Services("api.values")
 	if err != nil {
 		return nil, err
@@ -162,7 +163,7 @@ func (s routes) exportBookValues(ctx context.Context, in *bookValuesExportInput)
 	if err != nil {
 		return nil, api.ProblemFrom(err)
 	}
-	list, err := computeBookValues(ctx, v, &in.bookValuesInput)
+	list, err := computeBookValues(ctx, v, &in.BookValuesInput)
 	if err != nil {
 		return nil, api.ProblemFrom(err)
 	}
@@ -185,7 +186,7 @@ func (s routes) exportBookValues(ctx context.Context, in *bookValuesExportInput)
 }
 
 // computeBookValues computes the depreciation of all assets that were owned during a fiscal year.
-func computeBookValues(ctx context.Context, v *api.Services, in *bookValuesInput) (ValueList, error) {
+func computeBookValues(ctx context.Context, v *api.Services, in *BookValuesInput) (ValueList, error) {
 	today, zone, err := v.Today(in.Zoned)
 	if err != nil {
 		return ValueList{}, err

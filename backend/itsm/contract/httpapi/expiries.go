@@ -51,13 +51,14 @@ type EndingList struct {
 	Endings  []Ending    `json:"endings"`
 }
 
-type expiriesInput struct {
+// ExpiriesInput is exported because the router ignores the parameters of an unexported embedded struct.
+type ExpiriesInput struct {
 	api.Zoned
 	Days int `query:"days" doc:"how many days to look ahead" default:"90" minimum:"1" maximum:"3660"`
 }
 
 type expiriesExportInput struct {
-	expiriesInput
+	ExpiriesInput
 	api.TableFile
 }
 
@@ -79,7 +80,7 @@ func (s routes) registerExpiries(router huma.API) {
 	api.HandleDownload(router, "/endings/export", "export-endings", "The same as a table", "text/csv", s.exportExpiries)
 }
 
-func (s routes) listExpiries(_ context.Context, in *expiriesInput) (*api.Body[EndingList], error) {
+func (s routes) listExpiries(_ context.Context, in *ExpiriesInput) (*api.Body[EndingList], error) {
 	v, err := s.Services("api.endings")
 	if err != nil {
 		return nil, err
@@ -92,7 +93,7 @@ func (s routes) exportExpiries(_ context.Context, in *expiriesExportInput) (*hum
 	if err != nil {
 		return nil, api.ProblemFrom(err)
 	}
-	list, err := findExpiries(v, &in.expiriesInput)
+	list, err := findExpiries(v, &in.ExpiriesInput)
 	if err != nil {
 		return nil, api.ProblemFrom(err)
 	}
@@ -118,7 +119,7 @@ func (s routes) exportExpiries(_ context.Context, in *expiriesExportInput) (*hum
 
 var expiryLabels = map[string]string{"contract": "Contract", "licence": "Licence", "expiry": "Expiry", "warranty": "Warranty"}
 
-func findExpiries(v *api.Services, in *expiriesInput) (EndingList, error) {
+func findExpiries(v *api.Services, in *ExpiriesInput) (EndingList, error) {
 	today, zone, err := v.Today(in.Zoned)
 	if err != nil {
 		return EndingList{}, err

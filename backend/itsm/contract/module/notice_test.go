@@ -87,3 +87,11 @@ func TestACorrectionMakesAnExpiredContractActiveAgain(t *testing.T) {
 		p.WaitForText(t, "/endings?days=365", "Care")
 	}
 }
+
+func TestTheExportOfExpiriesHonoursItsPeriod(t *testing.T) {
+	p := apptest.New(t, apptest.FrozenAt(time.Date(2026, 3, 2, 9, 0, 0, 0, time.UTC)))
+	renewedContract(t, p)
+	p.WaitForText(t, "/endings/export?days=365", "Care")
+	_, soon := p.Fetch(t, "/endings/export?days=30")
+	apptest.AssertOmits(t, string(soon), "Care")
+}
