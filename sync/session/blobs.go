@@ -33,8 +33,14 @@ type blobUpload struct {
 	verified bool // the file has been checked against its hash
 }
 
+// blobTransfer is the part of a session that requests, sends and receives attached files.
+type blobTransfer struct{ *Session }
+
+// blobTransfer returns the session's transfer of attached files.
+func (s *Session) blobTransfer() blobTransfer { return blobTransfer{s} }
+
 // requestBlobs asks the peer for blobs that stored edits refer to and that are missing here.
-func (s *Session) requestBlobs() {
+func (s blobTransfer) requestBlobs() {
 	if s.cfg.Blobs == nil || len(s.downloads) >= concurrentBlobsMax {
 		return
 	}
@@ -52,7 +58,7 @@ func (s *Session) requestBlobs() {
 }
 
 // handleBlobWant queues a requested blob for sending, or replies that it is missing.
-func (s *Session) handleBlobWant(m *BlobWant) error {
+func (s blobTransfer) handleBlobWant(m *BlobWant) error {
 	if len(s.uploads) >= 2*concurrentBlobsMax {
 		return violation("session.BlobWant", "too many files are wanted at once")
 	}
@@ -65,7 +71,7 @@ func (s *Session) handleBlobWant(m *BlobWant) error {
 }
 
 // reportBlobMissing tells the peer that a blob is not stored here, and remembers to announce the blob when it arrives.
-func (s *Session) reportBlobMissing(hash record.Hash) {
+func (s blobTransfer) reportBlobMissing(hash record.Hash) {
 	if len(s.blobsToAnnounce) < missingBlobsMax {
 		s.blobsToAnnounce[hash] = true
 	}
@@ -74,7 +80,7 @@ func (s *Session) reportBlobMissing(hash record.Hash) {
 
 // nextBlobMessages announces requested blobs that have arrived since, and returns chunks of the requested blobs until the send window
 // is full.
-func (s *Session) nextBlobMessages() ([]Message, error) {
+func (s blobTransfer) nextBlobMessages() ([]Message, error) {
 	if s.cfg.Blobs == nil {
 		return nil, nil
 	}
@@ -112,7 +118,7 @@ func (s *Session) nextBlobMessages() ([]Message, error) {
 }
 
 // readChunk reads the next chunk of an upload. The file is checked against its hash only for the first chunk.
-func (s *Session) readChunk(want *blobUpload) (*BlobChunk, error) {
+func (s blobTransfer) readChunk(want *blobUpload) (*BlobChunk, error) {
 	size, err := s.cfg.Blobs.Size(want.Hash)
 	if err != nil {
 		return nil, err
@@ -137,7 +143,7 @@ func (s *Session) readChunk(want *blobUpload) (*BlobChunk, error) {
 }
 
 // handleBlobChunk stores a chunk of a requested blob. A corrupt blob or a full disk ends that download but not the session.
-func (s *Session) handleBlobChunk(ctx context.Context, m *BlobChunk) error {
+func (s blobTransfer) handleBlobChunk(ctx context.Context, m *BlobChunk) error {
 	if s.peerLacks[m.Hash] && !m.Missing {
 		s.receivedCount++ // the rest of an abandoned download
 		return nil
@@ -187,7 +193,7 @@ func (s *Session) handleBlobChunk(ctx context.Context, m *BlobChunk) error {
 }
 
 // stopDownload releases a blob so that another session may fetch it. Unless this was the last chunk, the remaining ones are ignored.
-func (s *Session) stopDownload(hash record.Hash, asked *blobDownload, last bool) {
+func (s blobTransfer) stopDownload(hash record.Hash, asked *blobDownload, last bool) {
 	s.endDownload(hash)
 	if !last {
 		asked.discard = true
@@ -196,27 +202,27 @@ func (s *Session) stopDownload(hash record.Hash, asked *blobDownload, last bool)
 }
 
 // notePeerHasBlob tells Config.OnPeerHasBlob that the peer holds a blob.
-func (s *Session) notePeerHasBlob(hash record.Hash) {
+func (s blobTransfer) notePeerHasBlob(hash record.Hash) {
 	if s.cfg.Holds != nil {
 		s.cfg.Holds(hash)
 	}
 }
 
 // notePeerLacksBlob records that the peer does not hold a blob, so that it is not requested again.
-func (s *Session) notePeerLacksBlob(hash record.Hash) {
+func (s blobTransfer) notePeerLacksBlob(hash record.Hash) {
 	if len(s.peerLacks) < missingBlobsMax {
 		s.peerLacks[hash] = true
 	}
 }
 
 // endDownload forgets a download and releases its claim.
-func (s *Session) endDownload(hash record.Hash) {
+func (s blobTransfer) endDownload(hash record.Hash) {
 	delete(s.downloads, hash)
 	s.cfg.Claims.release(blobClaimKey(hash))
 }
 
 // releaseBlobs releases the claims on all downloads when the session ends.
-func (s *Session) releaseBlobs() {
+func (s blobTransfer) releaseBlobs() {
 	for hash, asked := range s.downloads {
 		if !asked.discard {
 			s.cfg.Claims.release(blobClaimKey(hash))

@@ -41,12 +41,12 @@ func (s *Session) collectOutgoing(ctx context.Context) ([]Message, error) {
 		}
 		data = append(data, messages...)
 	}
-	files, err := s.nextBlobMessages()
+	files, err := s.blobTransfer().nextBlobMessages()
 	if err != nil {
 		return s.fail(err)
 	}
 	data = append(data, files...)
-	s.requestBlobs()
+	s.blobTransfer().requestBlobs()
 	var out []Message
 	if progress := s.nextProgress(tails); progress != nil {
 		out = append(out, progress)
@@ -59,7 +59,7 @@ func (s *Session) collectOutgoing(ctx context.Context) ([]Message, error) {
 
 // nextSpaceMessages returns a space's commits, then its edits, until the send window is full or the peer has everything.
 func (s *Session) nextSpaceMessages(ctx context.Context, state *spaceState, tails []store.Tail) ([]Message, error) {
-	if err := s.acceptSnapshotOffer(ctx, state); err != nil {
+	if err := s.snapshotTransfer().acceptSnapshotOffer(ctx, state); err != nil {
 		return nil, err
 	}
 	if s.cfg.TakesOnly {

@@ -266,20 +266,20 @@ func (s *Session) dispatch(ctx context.Context, m Message) error {
 func (s *Session) dispatchTransfer(ctx context.Context, m Message) error {
 	switch m := m.(type) {
 	case *SnapshotOffer:
-		return s.handleSnapshotOffer(m)
+		return s.snapshotTransfer().handleSnapshotOffer(m)
 	case *SnapshotWant:
-		return s.handleSnapshotWant(m)
+		return s.snapshotTransfer().handleSnapshotWant(m)
 	case *Snapshot:
-		return s.handleSnapshot(ctx, m)
+		return s.snapshotTransfer().handleSnapshot(ctx, m)
 	case *Preview:
-		return s.handlePreview(m)
+		return s.snapshotTransfer().handlePreview(m)
 	case *BlobWant:
-		return s.handleBlobWant(m)
+		return s.blobTransfer().handleBlobWant(m)
 	case *BlobChunk:
-		return s.handleBlobChunk(ctx, m)
+		return s.blobTransfer().handleBlobChunk(ctx, m)
 	case *BlobHave:
 		delete(s.peerLacks, m.Hash)
-		s.notePeerHasBlob(m.Hash)
+		s.blobTransfer().notePeerHasBlob(m.Hash)
 		return nil
 	}
 	return violation("session.Step", "a message came that nobody understands")
@@ -304,9 +304,9 @@ func (s *Session) fail(err error) ([]Message, error) {
 // finish ends the session and releases its claims and snapshots. err is nil for a normal end.
 func (s *Session) finish(err error) {
 	s.stage = stageOver
-	s.releaseBlobs()
+	s.blobTransfer().releaseBlobs()
 	for _, state := range s.shared {
-		s.dropSnapshot(state)
+		s.snapshotTransfer().dropSnapshot(state)
 	}
 	s.markStatusEnded(err)
 }

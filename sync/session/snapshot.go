@@ -10,9 +10,15 @@ import (
 // snapshotAbove is the default of Config.SnapshotAbove.
 const snapshotAbove = 512
 
+// snapshotTransfer is the part of a session that offers, sends and imports snapshots of a space.
+type snapshotTransfer struct{ *Session }
+
+// snapshotTransfer returns the session's transfer of snapshots.
+func (s *Session) snapshotTransfer() snapshotTransfer { return snapshotTransfer{s} }
+
 // shouldOfferSnapshot reports whether a snapshot serves the peer better than single commits: it has no usable commits, or those that it
 // lacks have been trimmed.
-func (s *Session) shouldOfferSnapshot(state *spaceState, frontier record.Frontier) bool {
+func (s snapshotTransfer) shouldOfferSnapshot(state *spaceState, frontier record.Frontier) bool {
 	switch {
 	case s.cfg.Snapshots == nil:
 		return false
@@ -25,13 +31,13 @@ func (s *Session) shouldOfferSnapshot(state *spaceState, frontier record.Frontie
 }
 
 // isOfferObsolete reports whether an offer that the peer has not accepted is no longer of use to it.
-func (s *Session) isOfferObsolete(state *spaceState) bool {
+func (s snapshotTransfer) isOfferObsolete(state *spaceState) bool {
 	return !state.accepted && (state.peerFrontier.Commit >= state.source.Frontier().Commit || state.peerFrontier.Commit > 0 && !s.peer.Replaces)
 }
 
 // nextSnapshotMessage returns a snapshot offer or, once that is accepted, the next chunk. It returns nil while the peer has not
 // answered.
-func (s *Session) nextSnapshotMessage(ctx context.Context, state *spaceState) (Message, error) {
+func (s snapshotTransfer) nextSnapshotMessage(ctx context.Context, state *spaceState) (Message, error) {
 	if state.source == nil {
 		source, err := s.cfg.Snapshots.Open(ctx, state.space)
 		if err != nil {
@@ -63,7 +69,7 @@ func (s *Session) nextSnapshotMessage(ctx context.Context, state *spaceState) (M
 }
 
 // handleSnapshotWant starts sending the offered snapshot, with a preview if the peer wants the records first.
-func (s *Session) handleSnapshotWant(m *SnapshotWant) error {
+func (s snapshotTransfer) handleSnapshotWant(m *SnapshotWant) error {
 	state, err := s.sharedSpace(m.Space)
 	if err != nil {
 		return err
@@ -84,7 +90,7 @@ const previewBytes = 2 * batchBytes
 
 // queuePreview queues the records that users want to see first. The preview is sent in addition to the snapshot and is not
 // acknowledged.
-func (s *Session) queuePreview(state *spaceState) error {
+func (s snapshotTransfer) queuePreview(state *spaceState) error {
 	if s.cfg.Foremost == nil {
 		return nil
 	}
@@ -96,7 +102,7 @@ func (s *Session) queuePreview(state *spaceState) error {
 	return err
 }
 
-func (s *Session) handlePreview(m *Preview) error {
+func (s snapshotTransfer) handlePreview(m *Preview) error {
 	state, err := s.sharedSpace(m.Space)
 	if err != nil {
 		return err
@@ -107,7 +113,7 @@ func (s *Session) handlePreview(m *Preview) error {
 	return s.asViolation(state.sink.Preview(m.States))
 }
 
-func (s *Session) handleSnapshotOffer(m *SnapshotOffer) error {
+func (s snapshotTransfer) handleSnapshotOffer(m *SnapshotOffer) error {
 	state, err := s.sharedSpace(m.Frontier.Space)
 	if err != nil {
 		return err
@@ -125,7 +131,7 @@ func (s *Session) handleSnapshotOffer(m *SnapshotOffer) error {
 }
 
 // acceptSnapshotOffer accepts a pending offer as soon as no other session is importing a snapshot of the space.
-func (s *Session) acceptSnapshotOffer(ctx context.Context, state *spaceState) error {
+func (s snapshotTransfer) acceptSnapshotOffer(ctx context.Context, state *spaceState) error {
 	if state.offer == nil || state.sink != nil {
 		return nil
 	}
@@ -153,7 +159,7 @@ func (s *Session) acceptSnapshotOffer(ctx context.Context, state *spaceState) er
 }
 
 // handleSnapshot imports one chunk of a snapshot, and finishes the import after the last one.
-func (s *Session) handleSnapshot(ctx context.Context, m *Snapshot) error {
+func (s snapshotTransfer) handleSnapshot(ctx context.Context, m *Snapshot) error {
 	state, err := s.sharedSpace(m.Space)
 	if err != nil {
 		return err
@@ -181,19 +187,19 @@ func (s *Session) handleSnapshot(ctx context.Context, m *Snapshot) error {
 
 func spaceClaimKey(state *spaceState) string { return "space/" + string(state.space) }
 
-func (s *Session) dropSnapshot(state *spaceState) {
+func (s snapshotTransfer) dropSnapshot(state *spaceState) {
 	s.dropSource(state)
 	s.dropSink(state)
 }
 
-func (s *Session) dropSource(state *spaceState) {
+func (s snapshotTransfer) dropSource(state *spaceState) {
 	if state.source != nil {
 		state.source.Close()
 		state.source = nil
 	}
 }
 
-func (s *Session) dropSink(state *spaceState) {
+func (s snapshotTransfer) dropSink(state *spaceState) {
 	if state.sink != nil {
 		s.cfg.Claims.release(spaceClaimKey(state))
 		state.sink, state.offer = nil, nil

@@ -19,7 +19,7 @@ func (w *world) reformAstray() error {
 	if may, err := w.mayFound(f); err != nil || !may {
 		return err
 	}
-	w.hangUp(f)
+	w.network().hangUp(f)
 	for _, space := range f.spaces {
 		if err := w.archive(f, space); err != nil {
 			return err
@@ -44,28 +44,28 @@ func (w *world) reformAstray() error {
 }
 
 func (w *world) writeAndDecide(n *device) error {
-	if err := w.catchUp(n); err != nil {
+	if err := w.raft().catchUp(n); err != nil {
 		return err
 	}
 	for range astrayEdits {
-		if err := w.editOn(n); err != nil {
+		if err := w.users().editOn(n); err != nil {
 			return err
 		}
 	}
-	if err := w.decide(n); err != nil {
+	if err := w.raft().decide(n); err != nil {
 		return err
 	}
-	return w.catchUp(n)
+	return w.raft().catchUp(n)
 }
 
 // leadAlone lets a node decide on what it holds and what is written on it, and take that up as Recover does with what the log of a lost group holds.
 func (w *world) leadAlone(f *device) error {
 	for range 1 + w.rand.IntN(astrayEdits) {
-		if err := w.editOn(f); err != nil {
+		if err := w.users().editOn(f); err != nil {
 			return err
 		}
 	}
-	if err := w.decide(f); err != nil {
+	if err := w.raft().decide(f); err != nil {
 		return err
 	}
 	for i := range f.group.log {
@@ -77,7 +77,7 @@ func (w *world) leadAlone(f *device) error {
 		}
 	}
 	w.note("%s has %d entries that nobody else has", f.name, len(f.group.log))
-	return w.catchUp(f)
+	return w.raft().catchUp(f)
 }
 
 // tailOf gives the chain at each commit of a space that only the founder has.

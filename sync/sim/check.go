@@ -9,8 +9,14 @@ import (
 	"holdfast/backend/engine/store"
 )
 
+// checker verifies the invariants that must hold once the world has been healed.
+type checker struct{ *world }
+
+// checker returns the world's invariant checks.
+func (w *world) checker() checker { return checker{w} }
+
 // check gives what does not hold after healing.
-func (w *world) check() error {
+func (w checker) check() error {
 	var all []error
 	for _, d := range w.devices {
 		all = append(all, w.checkDevice(d))
@@ -33,7 +39,7 @@ func (w *world) check() error {
 		}
 	}
 	if w.moving {
-		all = append(all, w.mover.check(w, n, outcomes, told))
+		all = append(all, w.mover.check(w.world, n, outcomes, told))
 	}
 	all = append(all, w.checkSums(n, outcomes))
 	for _, o := range outcomes {
@@ -46,7 +52,7 @@ func (w *world) check() error {
 }
 
 // checkDevice lets the store verify itself; nothing was set aside, and what is seen is what is committed.
-func (w *world) checkDevice(d *device) error {
+func (w checker) checkDevice(d *device) error {
 	findings, err := d.store.Verify(w.ctx)
 	if err != nil {
 		return err
@@ -77,7 +83,7 @@ func (w *world) checkDevice(d *device) error {
 }
 
 // collect reads a space's outcomes: dense, and one for each edit.
-func (w *world) collect(n *device, space record.Space, outcomes map[record.EditID]*record.Outcome) error {
+func (w checker) collect(n *device, space record.Space, outcomes map[record.EditID]*record.Outcome) error {
 	if err := w.archive(n, space); err != nil {
 		return err
 	}
@@ -109,7 +115,7 @@ func note(commit *store.Commit, number uint64, outcomes map[record.EditID]*recor
 }
 
 // checkEntry looks for everything that somebody typed in one edit.
-func (w *world) checkEntry(n *device, e *written, outcomes map[record.EditID]*record.Outcome, told []string) error {
+func (w checker) checkEntry(n *device, e *written, outcomes map[record.EditID]*record.Outcome, told []string) error {
 	if w.outcast.kept[e] {
 		return nil
 	}
@@ -144,7 +150,7 @@ func (w *world) checkEntry(n *device, e *written, outcomes map[record.EditID]*re
 }
 
 // findable reports whether the value is in the record's history, or the edit is kept as a parked one.
-func (w *world) findable(n *device, e *written, o *record.Outcome) (bool, error) {
+func (w checker) findable(n *device, e *written, o *record.Outcome) (bool, error) {
 	if o.Result == record.Parked {
 		kept, err := n.store.Edit(o.Edit)
 		return err == nil && kept != nil && len(kept.Mutations) > 0 && o.Reason != nil, err
@@ -154,7 +160,7 @@ func (w *world) findable(n *device, e *written, o *record.Outcome) (bool, error)
 }
 
 // checkSums adds up the counters.
-func (w *world) checkSums(n *device, outcomes map[record.EditID]*record.Outcome) error {
+func (w checker) checkSums(n *device, outcomes map[record.EditID]*record.Outcome) error {
 	sums := map[record.ID]int64{}
 	for _, e := range w.ledger.order {
 		if e.op != record.OpCount && e.op != opRaise || w.outcast.kept[e] {
@@ -181,7 +187,7 @@ func (w *world) checkSums(n *device, outcomes map[record.EditID]*record.Outcome)
 }
 
 // checkNumbers wants the numbers of a space's records to be all different and dense.
-func (w *world) checkNumbers(n *device, space record.Space) error {
+func (w checker) checkNumbers(n *device, space record.Space) error {
 	var numbers []string
 	for _, id := range w.ledger.records[space] {
 		s, err := n.store.Committed(id)
@@ -204,7 +210,7 @@ func (w *world) checkNumbers(n *device, space record.Space) error {
 }
 
 // checkUnique wants every serial that is there twice to be flagged on all records but one.
-func (w *world) checkUnique(n *device, space record.Space) error {
+func (w checker) checkUnique(n *device, space record.Space) error {
 	holders := map[string]int{}
 	for _, id := range w.ledger.records[space] {
 		s, err := n.store.Committed(id)

@@ -12,13 +12,13 @@ import (
 
 // clone copies a desktop's disk, key and all, and lets both go on, as after restoring an image on a second machine. At most once a run. Where the device
 // was stopped in good order, both copies believe that they may go on with its incarnations.
-func (w *world) clone() error {
-	d := pick(w, w.devices)
+func (w faults) clone() error {
+	d := pick(w.world, w.devices)
 	if d.node || w.cloned || d.disk.room > 0 || w.outcast.device == d {
 		return nil
 	}
 	w.cloned, w.twins = true, d.ID()
-	w.hangUp(d)
+	w.network().hangUp(d)
 	running := w.chance(30)
 	w.note("%s is cloned, running: %v", d.name, running)
 	twin := *d
@@ -42,7 +42,7 @@ func (w *world) clone() error {
 
 // sameMachine makes the stopped copy's clean marker fit its folder, as on a copied virtual disk, where the folder keeps its number: opening and closing it
 // leaves a marker that fits, into which the original's incarnations go.
-func (w *world) sameMachine(d, twin *device) error {
+func (w faults) sameMachine(d, twin *device) error {
 	var original, copied marker
 	if err := readMarker(d.dir, &original); err != nil {
 		return err
@@ -84,7 +84,7 @@ func readMarker(dir string, into *marker) error {
 
 // fate gives the outcome of an edit: its own or, where another edit under the same id was committed, that of the one under which its device
 // offered it again.
-func (w *world) fate(e *written, outcomes map[record.EditID]*record.Outcome) (*record.Outcome, error) {
+func (w checker) fate(e *written, outcomes map[record.EditID]*record.Outcome) (*record.Outcome, error) {
 	if o := outcomes[e.id]; o != nil && o.Hash == e.hash {
 		return o, nil
 	}

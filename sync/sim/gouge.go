@@ -12,17 +12,17 @@ const gougeRounds = 3
 
 // gouge damages a table of a node's database where it holds the log, with later commits in another table. What is taken out of it must end with a whole entry:
 // no later entry of the group would ever apply within one.
-func (w *world) gouge() error {
+func (w faults) gouge() error {
 	may := slices.DeleteFunc(w.nodes(), func(n *device) bool { return !w.forgetful(n) || n.disk.room > 0 })
 	if len(may) == 0 {
 		return nil
 	}
-	n := pick(w, may)
+	n := pick(w.world, may)
 	for range gougeRounds {
 		if err := w.decideMuch(n); err != nil {
 			return err
 		}
-		w.hangUp(n)
+		w.network().hangUp(n)
 		if err := n.store.Close(); err != nil {
 			return err
 		}
@@ -54,19 +54,19 @@ func (w *world) gouge() error {
 }
 
 // decideMuch lets a node save and decide on entries of several edits.
-func (w *world) decideMuch(n *device) error {
-	if err := w.catchUp(n); err != nil {
+func (w faults) decideMuch(n *device) error {
+	if err := w.raft().catchUp(n); err != nil {
 		return err
 	}
 	for range 12 {
-		if err := w.editOn(n); err != nil {
+		if err := w.users().editOn(n); err != nil {
 			return err
 		}
 	}
-	if err := w.decide(n); err != nil {
+	if err := w.raft().decide(n); err != nil {
 		return err
 	}
-	return w.catchUp(n)
+	return w.raft().catchUp(n)
 }
 
 // gouged flips bytes of the oldest table of a device's database, near its start, where the log's rows are.

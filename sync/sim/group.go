@@ -36,9 +36,15 @@ func (a *ahead) sequence(of record.Incarnation) uint64 {
 	return a.store.CommittedSequence(a.space, of)
 }
 
+// raft models Raft as one shared log. Any node may act as leader, even with stale state; every node then rejects its entries alike.
+type raft struct{ *world }
+
+// raft returns the world's model of Raft.
+func (w *world) raft() raft { return raft{w} }
+
 // lead lets a node decide on what it holds, mostly after it has caught up with the log, as a leader's barrier makes sure.
-func (w *world) lead() error {
-	n := pick(w, w.nodes())
+func (w raft) lead() error {
+	n := pick(w.world, w.nodes())
 	if w.chance(80) {
 		if err := w.catchUp(n); err != nil {
 			return err
@@ -67,13 +73,13 @@ const rivalEntries = 5
 
 // rivals lets all nodes of the group believe that they lead, each with edits that the others have not seen, in entries of one edit: what one of them plans on
 // an entry of its own that does not come about stands at a commit number that another's entry may lead to.
-func (w *world) rivals() error {
+func (w raft) rivals() error {
 	for _, n := range w.nodes() {
 		if err := w.catchUp(n); err != nil {
 			return err
 		}
 		for range 3 {
-			if err := w.editOn(n); err != nil {
+			if err := w.users().editOn(n); err != nil {
 				return err
 			}
 		}
@@ -95,7 +101,7 @@ func (w *world) rivals() error {
 }
 
 // decide lets a node plan a few entries for each of its spaces, each on top of those before, which may all be refused.
-func (w *world) decide(n *device) error {
+func (w raft) decide(n *device) error {
 	for _, space := range n.spaces {
 		a := newAhead(n, space)
 		for range 1 + w.rand.IntN(3) {
@@ -112,7 +118,7 @@ func (w *world) decide(n *device) error {
 }
 
 // propose appends the leader's next entry to the log; false when it has nothing to decide on.
-func (w *world) propose(n *device, a *ahead, most int) (bool, error) {
+func (w raft) propose(n *device, a *ahead, most int) (bool, error) {
 	knows := decider{n.kinds(), n.newer, w.mover, n.store}
 	planner := node.Planner{Decider: knows}
 	plan, err := planner.Plan(w.ctx, node.Situation{
@@ -141,8 +147,8 @@ func (w *world) propose(n *device, a *ahead, most int) (bool, error) {
 	return true, nil
 }
 
-func (w *world) applySome() error {
-	n := pick(w, w.nodes())
+func (w raft) applySome() error {
+	n := pick(w.world, w.nodes())
 	for range 1 + w.rand.IntN(4) {
 		if more, err := w.applyNext(n); !more || err != nil {
 			return err
@@ -151,7 +157,7 @@ func (w *world) applySome() error {
 	return nil
 }
 
-func (w *world) catchUp(n *device) error {
+func (w raft) catchUp(n *device) error {
 	for {
 		if more, err := w.applyNext(n); !more || err != nil {
 			return err
@@ -160,7 +166,7 @@ func (w *world) catchUp(n *device) error {
 }
 
 // applyNext applies the log's next entry to a node; false when there is none.
-func (w *world) applyNext(n *device) (bool, error) {
+func (w raft) applyNext(n *device) (bool, error) {
 	at := n.store.RaftPosition().Index
 	entry, there, err := n.group.next(at)
 	if err != nil || !there {

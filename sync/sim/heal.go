@@ -16,13 +16,13 @@ func (w *world) heal() error {
 	clear(w.apart)
 	for _, d := range w.devices {
 		if d.disk.room > 0 {
-			if err := w.free(d); err != nil {
+			if err := w.faults().free(d); err != nil {
 				return err
 			}
 		}
 	}
 	for len(w.links) > 0 {
-		w.cut(w.links[0])
+		w.network().cut(w.links[0])
 	}
 	if err := w.renewAll(); err != nil {
 		return err
@@ -35,8 +35,8 @@ func (w *world) heal() error {
 			}
 		}
 		for _, d := range w.devices {
-			if d != leader && !w.linked(d, leader) {
-				if err := w.connect(leader, d); err != nil {
+			if d != leader && !w.network().linked(d, leader) {
+				if err := w.network().connect(leader, d); err != nil {
 					return err
 				}
 			}
@@ -63,23 +63,23 @@ func (w *world) heal() error {
 // round lets everything that is under way arrive, and the leader decide on what it holds then.
 func (w *world) round(leader *device) error {
 	for _, d := range w.devices {
-		if err := errors.Join(w.keepNumbers(d), w.poll(d)); err != nil {
+		if err := errors.Join(w.keepNumbers(d), w.network().poll(d)); err != nil {
 			return err
 		}
 	}
-	for all := w.waiting(); len(all) > 0; all = w.waiting() {
-		if err := w.deliver(pick(w, all)); err != nil {
+	for all := w.network().waiting(); len(all) > 0; all = w.network().waiting() {
+		if err := w.network().deliver(pick(w, all)); err != nil {
 			return err
 		}
 	}
-	if err := w.catchUp(leader); err != nil {
+	if err := w.raft().catchUp(leader); err != nil {
 		return err
 	}
-	if err := w.decide(leader); err != nil {
+	if err := w.raft().decide(leader); err != nil {
 		return err
 	}
 	for _, n := range w.nodes() {
-		if err := w.catchUp(n); err != nil {
+		if err := w.raft().catchUp(n); err != nil {
 			return err
 		}
 	}
@@ -88,7 +88,7 @@ func (w *world) round(leader *device) error {
 
 // settled reports whether all replicas stand where the leader stands and hold nothing else.
 func (w *world) settled(leader *device) bool {
-	if len(w.waiting()) > 0 {
+	if len(w.network().waiting()) > 0 {
 		return false
 	}
 	for _, d := range w.devices {

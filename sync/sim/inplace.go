@@ -13,27 +13,27 @@ import (
 
 // rewind keeps a copy of a stopped desktop's folder, and puts it back in the same place some time later, as a file-by-file restore does: the clean marker of
 // the copy fits the folder, so that the device goes on with its incarnations where they stood then. At most one device of a run is cloned or put back so.
-func (w *world) rewind() error {
-	d := pick(w, w.desktops())
+func (w faults) rewind() error {
+	d := pick(w.world, w.desktops())
 	if w.cloned || d.disk.room > 0 || d == w.outcast.device {
 		return nil
 	}
 	w.cloned, w.twins = true, d.ID()
 	folder := filepath.Join(w.dir, d.name+".before")
-	w.hangUp(d)
+	w.network().hangUp(d)
 	if err := errors.Join(d.store.Close(), copyFolder(d.dir, folder), w.open(d)); err != nil {
 		return err
 	}
 	w.note("%s is backed up, to be put back in place", d.name)
 	since := len(w.ledger.order)
-	w.later(10+w.rand.IntN(60), rarity{"put back", 0, func(w *world) error { return w.putBack(d, folder, since) }})
+	w.later(10+w.rand.IntN(60), rarity{"put back", 0, func(w *world) error { return w.faults().putBack(d, folder, since) }})
 	return nil
 }
 
 // putBack does so with a copy that knows of the first since edits. What the device wrote afterwards it has forgotten, and may give the ids of that away again:
 // others who hold it keep it aside then, and nobody but the device, which does not know of it, could offer it under another id. So it must not be what others
 // wait for.
-func (w *world) putBack(d *device, folder string, since int) error {
+func (w faults) putBack(d *device, folder string, since int) error {
 	creates := func(e *written) bool { return e.by == d && e.creates }
 	if d.gone || d.disk.room > 0 || !slices.Contains(w.devices, d) || d.node || d == w.outcast.device ||
 		slices.ContainsFunc(w.ledger.order[min(since, len(w.ledger.order)):], creates) {
@@ -55,7 +55,7 @@ func (w *world) putBack(d *device, folder string, since int) error {
 		if w.chance(70) { // before anybody can tell it what it has forgotten
 			for range 1 + w.rand.IntN(4) {
 				before := len(w.ledger.order)
-				if err := w.editOn(d); err != nil {
+				if err := w.users().editOn(d); err != nil {
 					return err
 				}
 				if now := w.ledger.order; len(now) > before && slices.ContainsFunc(now[:before], func(e *written) bool { return e.id == now[before].id }) {
@@ -68,7 +68,7 @@ func (w *world) putBack(d *device, folder string, since int) error {
 }
 
 // asideElsewhere marks what a device that was put back in place had written and knows no more, and whose id it has given away since, where others keep it.
-func (w *world) asideElsewhere(outcomes map[record.EditID]*record.Outcome) error {
+func (w checker) asideElsewhere(outcomes map[record.EditID]*record.Outcome) error {
 	if w.rewound == nil {
 		return nil
 	}

@@ -21,7 +21,7 @@ func (w *world) losing(d *device, happens func() error) error {
 		w.note("%s keeps its disk: edits would be left of a record that only it can create", d.name)
 		return nil
 	}
-	w.hangUp(d)
+	w.network().hangUp(d)
 	clear(d.reached)
 	if err := errors.Join(w.forgetNumbers(d), happens()); err != nil {
 		return err
@@ -107,7 +107,7 @@ func (w *world) forgetful(d *device) bool {
 }
 
 // lost takes what went with a disk and never came back out of the ledger.
-func (w *world) lost(outcomes map[record.EditID]*record.Outcome) {
+func (w checker) lost(outcomes map[record.EditID]*record.Outcome) {
 	gone := map[record.ID]bool{}
 	kept := w.ledger.order[:0]
 	for _, e := range w.ledger.order {

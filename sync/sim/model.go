@@ -46,7 +46,7 @@ func newModel() *model {
 }
 
 // checkModel holds a space's records against the model.
-func (w *world) checkModel(n *device, space record.Space) error {
+func (w checker) checkModel(n *device, space record.Space) error {
 	m := newModel()
 	history := w.history(space)
 	for i := range history {

@@ -33,21 +33,27 @@ func (e *end) other() *end {
 	return e.link.ends[0]
 }
 
-func (w *world) connectSome() error {
-	a, b := pick(w, w.devices), pick(w, w.devices)
+// network connects devices and delivers, delays, drops, duplicates and reorders their messages.
+type network struct{ *world }
+
+// network returns the world's simulated network.
+func (w *world) network() network { return network{w} }
+
+func (w network) connectSome() error {
+	a, b := pick(w.world, w.devices), pick(w.world, w.devices)
 	if a.ID() == b.ID() || w.apart[a] != w.apart[b] || w.linked(a, b) {
 		return nil
 	}
 	return w.connect(a, b)
 }
 
-func (w *world) linked(a, b *device) bool {
+func (w network) linked(a, b *device) bool {
 	return slices.ContainsFunc(w.links, func(l *link) bool {
 		return l.ends[0].device == a && l.ends[1].device == b || l.ends[0].device == b && l.ends[1].device == a
 	})
 }
 
-func (w *world) connect(a, b *device) error {
+func (w network) connect(a, b *device) error {
 	if apart, err := w.estranged(a, b); err != nil || apart {
 		w.tally["refused an outcast"] += btoi(apart)
 		if err != nil {
@@ -85,7 +91,7 @@ func (w *world) connect(a, b *device) error {
 	return nil
 }
 
-func (w *world) send(from *end, messages []session.Message) {
+func (w network) send(from *end, messages []session.Message) {
 	to := from.other()
 	for _, m := range messages {
 		frame, err := session.Encode(m)
@@ -96,7 +102,7 @@ func (w *world) send(from *end, messages []session.Message) {
 	}
 }
 
-func (w *world) cut(l *link) {
+func (w network) cut(l *link) {
 	for _, e := range l.ends {
 		e.session.End()
 	}
@@ -104,7 +110,7 @@ func (w *world) cut(l *link) {
 }
 
 // hangUp cuts all of a device's links.
-func (w *world) hangUp(d *device) {
+func (w network) hangUp(d *device) {
 	for _, l := range slices.Clone(w.links) {
 		if l.ends[0].device == d || l.ends[1].device == d {
 			w.cut(l)
@@ -112,9 +118,9 @@ func (w *world) hangUp(d *device) {
 	}
 }
 
-func (w *world) cutOne() error {
+func (w network) cutOne() error {
 	if len(w.links) > 0 {
-		l := pick(w, w.links)
+		l := pick(w.world, w.links)
 		w.note("%s and %s are cut", l.ends[0].device.name, l.ends[1].device.name)
 		w.cut(l)
 	}
@@ -122,7 +128,7 @@ func (w *world) cutOne() error {
 }
 
 // partition draws a new line between the devices, or takes it away.
-func (w *world) partition() error {
+func (w network) partition() error {
 	clear(w.apart)
 	if w.chance(50) {
 		for _, d := range w.devices {
@@ -139,7 +145,7 @@ func (w *world) partition() error {
 }
 
 // waiting gives the ends that frames are on their way to.
-func (w *world) waiting() []*end {
+func (w network) waiting() []*end {
 	var all []*end
 	for _, l := range w.links {
 		for _, e := range l.ends {
@@ -152,38 +158,38 @@ func (w *world) waiting() []*end {
 }
 
 // double lets a frame come twice.
-func (w *world) double() error {
+func (w network) double() error {
 	w.tamper("comes twice", func(frames [][]byte) [][]byte { return slices.Insert(frames, 0, frames[0]) })
 	return nil
 }
 
 // lose lets a frame get lost.
-func (w *world) lose() error {
+func (w network) lose() error {
 	w.tamper("is lost", func(frames [][]byte) [][]byte { return slices.Delete(frames, 0, 1) })
 	return nil
 }
 
 // reorder lets a frame come after all that follow it.
-func (w *world) reorder() error {
+func (w network) reorder() error {
 	w.tamper("comes late", func(frames [][]byte) [][]byte { return append(frames[1:], frames[0]) })
 	return nil
 }
 
-func (w *world) tamper(how string, change func([][]byte) [][]byte) {
+func (w network) tamper(how string, change func([][]byte) [][]byte) {
 	if all := w.waiting(); len(all) > 0 {
-		e := pick(w, all)
+		e := pick(w.world, all)
 		w.note("a message to %s %s", e.device.name, how)
 		e.coming, e.link.tampered = change(slices.Clone(e.coming)), true
 	}
 }
 
-func (w *world) deliverSome() error {
+func (w network) deliverSome() error {
 	for range 1 + w.rand.IntN(6) {
 		all := w.waiting()
 		if len(all) == 0 {
 			return nil
 		}
-		e := pick(w, all)
+		e := pick(w.world, all)
 		if e.link.slow && w.chance(70) {
 			continue
 		}
@@ -195,7 +201,7 @@ func (w *world) deliverSome() error {
 }
 
 // deliver hands the next frame to an end.
-func (w *world) deliver(e *end) error {
+func (w network) deliver(e *end) error {
 	frame := e.coming[0]
 	e.coming = e.coming[1:]
 	m, err := session.Decode(frame)
@@ -226,7 +232,7 @@ func (w *world) deliver(e *end) error {
 }
 
 // excused reports whether what was done to an end explains that its session ends.
-func (w *world) excused(e *end, err error) bool {
+func (w network) excused(e *end, err error) bool {
 	switch {
 	case fault.Is(err, session.CodeViolation):
 		return e.link.tampered
@@ -238,10 +244,10 @@ func (w *world) excused(e *end, err error) bool {
 	return w.tooFull(e.device, err)
 }
 
-func (w *world) pollOne() error { return w.poll(pick(w, w.devices)) }
+func (w network) pollOne() error { return w.poll(pick(w.world, w.devices)) }
 
 // poll tells a device's sessions that its replica may have changed.
-func (w *world) poll(d *device) error {
+func (w network) poll(d *device) error {
 	for _, l := range slices.Clone(w.links) {
 		for _, e := range l.ends {
 			if e.device != d {

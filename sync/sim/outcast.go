@@ -79,7 +79,7 @@ func (w *world) relent(leader *device) error {
 	}
 	w.tally["let in for what it alone had"]++
 	if leader.store.PendingIn(record.Organisation) > 0 { // what is said here would wait behind what waits for the outcast, where it is of one incarnation
-		if err := w.goOnFrom(leader, leader.dir); err != nil {
+		if err := w.faults().goOnFrom(leader, leader.dir); err != nil {
 			return err
 		}
 	}
@@ -109,7 +109,7 @@ func (w *world) say(by, about *device, what string) (bool, error) {
 	draft.Mutations = append(draft.Mutations, m)
 	before := len(w.ledger.order)
 	draft.Space = record.Organisation
-	err = w.save(by, entry, draft)
+	err = w.users().save(by, entry, draft)
 	return len(w.ledger.order) > before, err
 }
 
@@ -143,7 +143,7 @@ func (w *world) part(d *device) error {
 		if apart {
 			w.tally["talk ended with an outcast"]++
 			w.note("%s and %s part", a.name, b.name)
-			w.cut(l)
+			w.network().cut(l)
 		}
 	}
 	return nil
@@ -170,7 +170,7 @@ func (w *world) noteKnown(n *device, entry *record.Entry) {
 }
 
 // separate tells, before the rest is checked, what stays with the outcast, and which records therefore never came about.
-func (w *world) separate(n *device, outcomes map[record.EditID]*record.Outcome) error {
+func (w checker) separate(n *device, outcomes map[record.EditID]*record.Outcome) error {
 	d := w.outcast.device
 	if d == nil {
 		return nil
@@ -213,7 +213,7 @@ func setAside(o *record.Outcome) string {
 }
 
 // standings gives what the organisation's commits say of the outcast, by commit number: before which there is nothing, that it belongs to the cluster.
-func (w *world) standings() ([]string, error) {
+func (w checker) standings() ([]string, error) {
 	all := []string{""}
 	if w.outcast.device == nil {
 		return all, nil
@@ -238,7 +238,7 @@ func (w *world) standings() ([]string, error) {
 }
 
 // checkStanding wants exactly those of a device's edits to be set aside that were decided while it was shut out.
-func (w *world) checkStanding(e *written, o *record.Outcome, told []string) error {
+func (w checker) checkStanding(e *written, o *record.Outcome, told []string) error {
 	why := setAside(o)
 	if o.Edit.Device != w.outcast.device.ID() {
 		if why != "" {
@@ -270,7 +270,7 @@ func (w *world) checkStanding(e *written, o *record.Outcome, told []string) erro
 }
 
 // checkOutcast looks for an edit that has to do with the outcast; done says that there is nothing else to ask of it.
-func (w *world) checkOutcast(n *device, e *written, o *record.Outcome, told []string) (done bool, err error) {
+func (w checker) checkOutcast(n *device, e *written, o *record.Outcome, told []string) (done bool, err error) {
 	if w.outcast.device == nil || o == nil {
 		return false, nil
 	}
@@ -297,7 +297,7 @@ func (w *world) checkOutcast(n *device, e *written, o *record.Outcome, told []st
 }
 
 // reviewable reports whether an edit is listed for review, whole.
-func (w *world) reviewable(n *device, o *record.Outcome) (bool, error) {
+func (w checker) reviewable(n *device, o *record.Outcome) (bool, error) {
 	for cursor, first := "", true; first || cursor != ""; first = false {
 		edits, next, err := n.store.Parked(w.ctx, cursor)
 		if err != nil {

@@ -46,11 +46,17 @@ func newLedger() ledger {
 	return ledger{records: map[record.Space][]record.ID{}}
 }
 
-// edit lets somebody change or make a record.
-func (w *world) edit() error { return w.editOn(pick(w, w.devices)) }
+// users makes random edits on the devices and records every acknowledged one in the ledger.
+type users struct{ *world }
 
-func (w *world) editOn(d *device) error {
-	space := pick(w, d.spaces)
+// users returns the world's simulated users.
+func (w *world) users() users { return users{w} }
+
+// edit lets somebody change or make a record.
+func (w users) edit() error { return w.editOn(pick(w.world, w.devices)) }
+
+func (w users) editOn(d *device) error {
+	space := pick(w.world, d.spaces)
 	if d.newer && w.chance(newerPercent) {
 		entry, draft, err := w.newly(d, space)
 		if err != nil || entry == nil {
@@ -74,7 +80,7 @@ func (w *world) editOn(d *device) error {
 }
 
 // save lets a device save what somebody wrote.
-func (w *world) save(d *device, entry *written, draft record.Draft) error {
+func (w users) save(d *device, entry *written, draft record.Draft) error {
 	entry.space, entry.by = draft.Space, d
 	ids, err := d.store.Append(w.ctx, draft)
 	switch {
@@ -99,7 +105,7 @@ func (w *world) save(d *device, entry *written, draft record.Draft) error {
 }
 
 // enter puts a saved edit down in the ledger.
-func (w *world) enter(entry *written, saved *record.Edit) {
+func (w users) enter(entry *written, saved *record.Edit) {
 	entry.id, entry.hash = saved.ID, saved.Sealed.Hash()
 	w.ledger.order = append(w.ledger.order, entry)
 	if w.moving && w.mover.concerns(saved) {
@@ -120,7 +126,7 @@ func (l *ledger) has(saved *record.Edit) bool {
 }
 
 // adopt looks after a power cut for saves that were not answered and are there all the same: from now on they must stay.
-func (w *world) adopt(d *device) {
+func (w users) adopt(d *device) {
 	for _, try := range w.ledger.tries {
 		for _, held := range d.store.Pending(try.draft.Space) {
 			if !w.ledger.has(held) && try.is(held) {
@@ -144,7 +150,7 @@ func short(id record.EditID) string {
 }
 
 // known gives the view of a record of the space that the device has, or nil.
-func (w *world) known(d *device, space record.Space) (*record.State, error) {
+func (w users) known(d *device, space record.Space) (*record.State, error) {
 	all := w.ledger.records[space]
 	for range 3 {
 		if len(all) == 0 {
@@ -159,7 +165,7 @@ func (w *world) known(d *device, space record.Space) (*record.State, error) {
 	return nil, nil
 }
 
-func (w *world) newID() record.ID {
+func (w users) newID() record.ID {
 	var id record.ID
 	for i := range id {
 		id[i] = byte(w.rand.Uint32())
@@ -168,12 +174,12 @@ func (w *world) newID() record.ID {
 	return id
 }
 
-func (w *world) token() record.Value {
+func (w users) token() record.Value {
 	w.ledger.count++
 	return record.Text(fmt.Sprintf("value %d", w.ledger.count))
 }
 
-func (w *world) creation(d *device, space record.Space) (*written, record.Draft) {
+func (w users) creation(d *device, space record.Space) (*written, record.Draft) {
 	kind := "case"
 	if space == record.Organisation {
 		kind = "part"
@@ -197,13 +203,13 @@ var someLines = func() string {
 }()
 
 // change makes a random mutation of a record as the device sees it, sometimes with a comment.
-func (w *world) change(d *device, v *record.State) (*written, record.Draft) {
+func (w users) change(d *device, v *record.State) (*written, record.Draft) {
 	e := &written{record: v.ID}
 	from := changes
 	if w.contended && w.chance(50) {
 		from = contended
 	}
-	m := pick(w, from)(w, e, v)
+	m := pick(w.world, from)(w.world, e, v)
 	m.Record = v.ID
 	e.op, e.field = m.Op, m.Field
 	draft := record.Draft{Space: v.Space, Author: d.person, Action: string(m.Op), Mutations: []record.Mutation{m}}
@@ -223,7 +229,7 @@ func (w *world) change(d *device, v *record.State) (*written, record.Draft) {
 func rewrite(w *world, _ *written, v *record.State) record.Mutation {
 	base := v.Shown("body")
 	lines := strings.Split(base.AsText(), "\n")
-	lines[2*w.rand.IntN((len(lines)+1)/2)] = w.token().AsText()
+	lines[2*w.rand.IntN((len(lines)+1)/2)] = w.users().token().AsText()
 	return record.Mutation{Op: record.OpText, Field: "body", Value: record.Text(strings.Join(lines, "\n")), Base: base, Seen: v.SeenIn("body")}
 }
 
@@ -247,7 +253,7 @@ var contended = []func(w *world, e *written, v *record.State) record.Mutation{
 		return record.Mutation{Op: record.OpRemove, Field: "tags", Value: elements[at].Value, Seen: elements[at].Adds}
 	},
 	func(w *world, e *written, v *record.State) record.Mutation {
-		e.value = w.token()
+		e.value = w.users().token()
 		return record.Mutation{
 			Op:    record.OpTransition,
 			Field: "status",
@@ -268,7 +274,7 @@ func addTag(*world, *written, *record.State) record.Mutation {
 // changes are the ways to change a record, one for each merge rule and then some.
 var changes = []func(w *world, e *written, v *record.State) record.Mutation{
 	func(w *world, e *written, v *record.State) record.Mutation {
-		e.value = w.token()
+		e.value = w.users().token()
 		return record.Mutation{Op: record.OpSet, Field: "title", Value: e.value, Seen: v.SeenIn("title")}
 	},
 	rewrite, rewrite, rewrite, // two texts merge only where two people meet in one
@@ -284,7 +290,7 @@ var changes = []func(w *world, e *written, v *record.State) record.Mutation{
 		return record.Mutation{Op: record.OpRemove, Field: "tags", Value: el.Value, Seen: el.Adds}
 	},
 	func(w *world, _ *written, v *record.State) record.Mutation {
-		return record.Mutation{Op: record.OpAppend, Field: "notes", Item: w.newID(), Value: w.token()}
+		return record.Mutation{Op: record.OpAppend, Field: "notes", Item: w.users().newID(), Value: w.users().token()}
 	},
 	func(w *world, e *written, v *record.State) record.Mutation {
 		e.delta = int64(w.rand.IntN(9) - 4)
@@ -292,12 +298,12 @@ var changes = []func(w *world, e *written, v *record.State) record.Mutation{
 	},
 	func(w *world, e *written, v *record.State) record.Mutation {
 		from := v.Shown("status").AsText()
-		e.value = w.token()
+		e.value = w.users().token()
 		return record.Mutation{Op: record.OpTransition, Field: "status", From: from, Value: record.Text(pick(w, after(from))), Seen: v.SeenIn("result"),
 			With: []record.Pair{{Field: "result", Value: e.value}}}
 	},
 	func(w *world, e *written, v *record.State) record.Mutation {
-		e.value = w.token()
+		e.value = w.users().token()
 		return record.Mutation{Op: record.OpClaim, Field: "owner", Value: e.value, Base: v.Shown("owner"), Seen: v.SeenIn("owner")}
 	},
 	func(w *world, _ *written, v *record.State) record.Mutation {

@@ -87,10 +87,10 @@ func (w *world) reform() error {
 }
 
 func (w *world) reformOn(f *device) error {
-	w.hangUp(f)
+	w.network().hangUp(f)
 	if f.group != nil { // what lies in its log beyond what it has applied
 		for range w.rand.IntN(len(f.group.log) + 1) {
-			if _, err := w.applyNext(f); err != nil {
+			if _, err := w.raft().applyNext(f); err != nil {
 				return err
 			}
 		}
@@ -159,7 +159,7 @@ func (w *world) bury(n *device) error {
 	for _, e := range only {
 		e.uncertain = true
 	}
-	w.hangUp(n)
+	w.network().hangUp(n)
 	n.gone = true
 	w.devices = slices.DeleteFunc(w.devices, func(d *device) bool { return d == n })
 	return n.store.Close()
@@ -291,7 +291,7 @@ func (w *world) follow(d *device) error {
 		w.note("%s stands down", d.name)
 		w.tally["fenced"]++
 	}
-	w.hangUp(d)
+	w.network().hangUp(d)
 	return nil
 }
 
@@ -378,7 +378,7 @@ func (w *world) keepNumbers(d *device) error {
 		}
 		if s.Shown(record.FieldNumber).AsText() != was.Number {
 			entry := &written{record: was.Record, op: record.OpAdd, field: record.FieldFormerNumbers, number: was.Number}
-			err = w.save(d, entry, record.Draft{Space: s.Space, Author: d.person, Action: "recover", Mutations: []record.Mutation{
+			err = w.users().save(d, entry, record.Draft{Space: s.Space, Author: d.person, Action: "recover", Mutations: []record.Mutation{
 				{Op: record.OpAdd, Record: was.Record, Field: record.FieldFormerNumbers, Value: record.Text(was.Number)},
 			}})
 			w.tally["former number"]++
@@ -402,7 +402,7 @@ func (w *world) keepAllNumbers() (bool, error) {
 }
 
 // checkFormer wants records to be found by every number that somebody saw.
-func (w *world) checkFormer(n *device, space record.Space) error {
+func (w checker) checkFormer(n *device, space record.Space) error {
 	for _, id := range w.ledger.records[space] {
 		s, err := n.store.Committed(id)
 		if err != nil || s == nil {

@@ -17,8 +17,8 @@ const (
 
 // scratch damages a frame of a device's journal, with others behind it: the store must say so, keep what it can read, and go on. What was in that frame, and
 // what cannot be offered without it, may be lost with it.
-func (w *world) scratch() error {
-	d := pick(w, w.devices)
+func (w faults) scratch() error {
+	d := pick(w.world, w.devices)
 	if !w.forgetful(d) || d.disk.room > 0 {
 		return nil
 	}

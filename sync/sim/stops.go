@@ -10,11 +10,17 @@ import (
 	"holdfast/backend/core/fault"
 )
 
+// faults injects device failures: crashes, damaged or full disks, restores, clones and wrong clocks.
+type faults struct{ *world }
+
+// faults returns the world's fault injection.
+func (w *world) faults() faults { return faults{w} }
+
 // restart stops a device in good order and starts it again; sometimes its disk cannot be read at first, which must change nothing.
-func (w *world) restart() error {
-	d := pick(w, w.devices)
+func (w faults) restart() error {
+	d := pick(w.world, w.devices)
 	w.note("%s restarts", d.name)
-	w.hangUp(d)
+	w.network().hangUp(d)
 	if err := d.store.Close(); err != nil {
 		return err
 	}
@@ -27,7 +33,7 @@ func (w *world) restart() error {
 }
 
 // unreadable tries to open a store whose journal cannot be read.
-func (w *world) unreadable(d *device) error {
+func (w faults) unreadable(d *device) error {
 	w.note("%s cannot read its disk", d.name)
 	w.tally["unreadable"]++
 	d.disk.deaf = true
@@ -46,8 +52,8 @@ func (w *world) unreadable(d *device) error {
 }
 
 // crash makes a device go on with what its disk holds at this instant: after a kill all that was written, after a power cut not even that.
-func (w *world) crash() error {
-	d := pick(w, w.devices)
+func (w faults) crash() error {
+	d := pick(w.world, w.devices)
 	switch {
 	case w.chance(40):
 		w.note("%s is killed", d.name)
@@ -66,13 +72,13 @@ func (w *world) crash() error {
 }
 
 // goOnFrom lets a device go on with a copy of a folder.
-func (w *world) goOnFrom(d *device, folder string) error {
-	w.hangUp(d)
+func (w faults) goOnFrom(d *device, folder string) error {
+	w.network().hangUp(d)
 	return w.reopen(d, folder, func(string) error { return nil })
 }
 
 // reopen stops a device without any farewell and opens it on a copy of a folder, after change has seen the copy.
-func (w *world) reopen(d *device, folder string, change func(dir string) error) error {
+func (w faults) reopen(d *device, folder string, change func(dir string) error) error {
 	d.lives++
 	fresh := filepath.Join(w.dir, fmt.Sprintf("%s.%d", d.name, d.lives))
 	if err := copyFolder(folder, fresh); err != nil {
@@ -93,36 +99,36 @@ func (w *world) reopen(d *device, folder string, change func(dir string) error) 
 const savesMax = 12
 
 // stopWhileSaving cuts the power at one of the journal's next writes: what was answered is there afterwards, the rest whole or not at all.
-func (w *world) stopWhileSaving(d *device) error {
+func (w faults) stopWhileSaving(d *device) error {
 	w.note("%s has a power cut while it saves", d.name)
 	w.tally["stop while saving"]++
-	w.hangUp(d)
+	w.network().hangUp(d)
 	d.disk.stopAt = d.disk.changes + 1 + w.rand.IntN(6)
 	for range savesMax {
 		if d.disk.stopped() {
 			break
 		}
-		if err := w.editOn(d); err != nil {
+		if err := w.users().editOn(d); err != nil {
 			return err
 		}
 	}
 	if err := w.goOnFrom(d, d.dir); err != nil {
 		return err
 	}
-	w.adopt(d)
+	w.users().adopt(d)
 	return nil
 }
 
 // fill lets a device's disk run full, or frees it.
-func (w *world) fill() error {
-	d := pick(w, w.devices)
+func (w faults) fill() error {
+	d := pick(w.world, w.devices)
 	if d.disk.room > 0 {
 		return w.free(d)
 	}
-	d.disk.room = pick(w, []uint64{nearlyFull, quiteFull})
+	d.disk.room = pick(w.world, []uint64{nearlyFull, quiteFull})
 	w.note("the disk of %s fills up to %d MiB", d.name, d.disk.room>>20)
 	if w.chance(50) {
-		w.hangUp(d)
+		w.network().hangUp(d)
 		if err := d.store.Close(); err != nil {
 			return err
 		}
@@ -131,7 +137,7 @@ func (w *world) fill() error {
 	return nil
 }
 
-func (w *world) free(d *device) error {
+func (w faults) free(d *device) error {
 	w.note("the disk of %s has room again", d.name)
 	d.disk.room = 0
 	return nil
@@ -148,8 +154,8 @@ func (w *world) tooFull(d *device, err error) bool {
 }
 
 // decay damages a stopped device's database. It must open all the same: with what it can save, and what its journal and its peers have.
-func (w *world) decay() error {
-	d := pick(w, w.devices)
+func (w faults) decay() error {
+	d := pick(w.world, w.devices)
 	if !w.forgetful(d) || d.disk.room > 0 {
 		return nil
 	}
@@ -174,8 +180,8 @@ func (w *world) decay() error {
 }
 
 // backUp keeps a copy of a device's folder, of a running or a stopped one.
-func (w *world) backUp() error {
-	d := pick(w, w.devices)
+func (w faults) backUp() error {
+	d := pick(w.world, w.devices)
 	if w.backups[d] != "" && w.chance(50) {
 		return nil
 	}
@@ -183,7 +189,7 @@ func (w *world) backUp() error {
 	folder := filepath.Join(w.dir, fmt.Sprintf("%s.old%d", d.name, w.tally["backup"]))
 	running := w.chance(50)
 	if !running {
-		w.hangUp(d)
+		w.network().hangUp(d)
 		if err := d.store.Close(); err != nil {
 			return err
 		}
@@ -199,8 +205,8 @@ func (w *world) backUp() error {
 }
 
 // bringBack replaces a device's folder by its old copy.
-func (w *world) bringBack() error {
-	d := pick(w, w.devices)
+func (w faults) bringBack() error {
+	d := pick(w.world, w.devices)
 	folder := w.backups[d]
 	if folder == "" || !w.forgetful(d) {
 		return nil
@@ -217,9 +223,9 @@ var (
 )
 
 // misset sets a device's clock wrong, sometimes absurdly, or right.
-func (w *world) misset() error {
-	d := pick(w, w.devices)
-	d.skew = pick(w, []time.Duration{0, 0, -2 * time.Hour, 3 * time.Minute, 26 * time.Hour, longAgo.Sub(w.now), farAhead.Sub(w.now)})
+func (w faults) misset() error {
+	d := pick(w.world, w.devices)
+	d.skew = pick(w.world, []time.Duration{0, 0, -2 * time.Hour, 3 * time.Minute, 26 * time.Hour, longAgo.Sub(w.now), farAhead.Sub(w.now)})
 	w.note("%s's clock says %s", d.name, w.now.Add(d.skew).Format(time.DateOnly))
 	return nil
 }

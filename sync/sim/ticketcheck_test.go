@@ -138,11 +138,11 @@ func (t *tickets) checkEdit(w *world, n *device, e *written, outcomes map[record
 	if w.outcast.kept[e] {
 		return nil
 	}
-	o, err := w.fate(e, outcomes)
+	o, err := w.checker().fate(e, outcomes)
 	if err != nil {
 		return err
 	}
-	if done, err := w.checkOutcast(n, e, o, told); done || err != nil {
+	if done, err := w.checker().checkOutcast(n, e, o, told); done || err != nil {
 		return err
 	}
 	if o == nil {
@@ -151,7 +151,7 @@ func (t *tickets) checkEdit(w *world, n *device, e *written, outcomes map[record
 	system := e.op != opTicket && e.number == ""
 	if o.Result == record.Parked {
 		w.tally["moves: parked as "+o.Reason.Code]++
-		found, err := w.reviewable(n, o)
+		found, err := w.checker().reviewable(n, o)
 		undone := w.recovery.begun() && (o.Reason.Code == notSent && e.op == desk.ActionArrive || o.Reason.Code == record.ReasonUnknown && !system)
 		if !undone && (system || !slices.Contains(mayPark, o.Reason.Code)) || !found || err != nil {
 			return fmt.Errorf("edit %s (%s %s) is parked for %+v, to be found %v: %w", short(e.id), e.op, e.field, o.Reason, found, err)
@@ -174,7 +174,7 @@ func (t *tickets) checkEdit(w *world, n *device, e *written, outcomes map[record
 	if len(e.value) == 0 {
 		return nil
 	}
-	found, err := w.findable(n, e, o)
+	found, err := w.checker().findable(n, e, o)
 	if err == nil && !found {
 		err = fmt.Errorf("the value %q of edit %s (%s) cannot be found", e.value.AsText(), short(e.id), o.Result)
 	}

@@ -168,10 +168,10 @@ func (t *tickets) work(w *world) error {
 	}
 	if view == nil || t.chance(8) {
 		entry, draft := t.creation(w, d)
-		return w.save(d, entry, draft)
+		return w.users().save(d, entry, draft)
 	}
 	entry, draft := t.change(w, d, view)
-	return w.save(d, entry, draft)
+	return w.users().save(d, entry, draft)
 }
 
 // pick gives the view of one of the newest tickets that a device has, or nil.
@@ -192,7 +192,7 @@ func (t *tickets) pick(d *device) (*record.State, error) {
 const opTicket record.Op = "ticket"
 
 func (t *tickets) creation(w *world, d *device) (*written, record.Draft) {
-	e := &written{record: t.newID(), op: opTicket, field: trait.FieldTitle, value: w.token(), creates: true}
+	e := &written{record: t.newID(), op: opTicket, field: trait.FieldTitle, value: w.users().token(), creates: true}
 	return e, record.Draft{Space: choose(t, d.spaces[1:]), Author: d.person, Action: "create", Mutations: []record.Mutation{
 		{Op: record.OpCreate, Record: e.record, Kind: ticket.Incident},
 		{Op: record.OpSet, Record: e.record, Field: trait.FieldTitle, Value: e.value},
@@ -231,7 +231,7 @@ func (t *tickets) change(w *world, d *device, v *record.State) (*written, record
 }
 
 func (*tickets) words(w *world) record.Value {
-	return record.Named(map[string]record.Value{trait.ItemText: w.token()})
+	return record.Named(map[string]record.Value{trait.ItemText: w.users().token()})
 }
 
 func (t *tickets) mutation(w *world, e *written, v *record.State) record.Mutation {
@@ -240,7 +240,7 @@ func (t *tickets) mutation(w *world, e *written, v *record.State) record.Mutatio
 		there := slices.DeleteFunc(w.all()[1:], func(s record.Space) bool { return s == v.Space })
 		return record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.Toward(choose(t, there).Site()), Seen: v.SeenIn(sitemove.FieldMovedTo)}
 	case n < 50:
-		e.value = w.token()
+		e.value = w.users().token()
 		return record.Mutation{Op: record.OpSet, Field: trait.FieldTitle, Value: e.value, Seen: v.SeenIn(trait.FieldTitle)}
 	case n < 60:
 		return record.Mutation{
@@ -285,7 +285,7 @@ func (t *tickets) tend(w *world, n *device) (wrote bool, err error) {
 			}
 			w.tally["moves: "+draft.Action]++
 			entry := &written{record: draft.Mutations[0].Record, op: record.Op(draft.Action), creates: draft.Action == desk.ActionArrive}
-			if err := w.save(n, entry, draft); err != nil {
+			if err := w.users().save(n, entry, draft); err != nil {
 				return wrote, err
 			}
 			wrote = true

@@ -107,7 +107,7 @@ func (w *world) upgrade() error {
 
 func (w *world) renew(d *device) error {
 	w.note("%s is upgraded", d.name)
-	w.hangUp(d)
+	w.network().hangUp(d)
 	if err := d.store.Close(); err != nil {
 		return err
 	}
@@ -129,7 +129,7 @@ func (w *world) renewAll() error {
 }
 
 // newly is something that only people with the newer version do; nil where there is nothing to do it to.
-func (w *world) newly(d *device, space record.Space) (*written, record.Draft, error) {
+func (w users) newly(d *device, space record.Space) (*written, record.Draft, error) {
 	draft := record.Draft{Space: space, Author: d.person}
 	made := w.gizmos[space]
 	if w.chance(40) && len(made) > 0 {
@@ -159,7 +159,7 @@ func (w *world) newly(d *device, space record.Space) (*written, record.Draft, er
 }
 
 // reshape changes a gizmo, if the device has it.
-func (w *world) reshape(d *device, id record.ID, draft record.Draft) (*written, record.Draft, error) {
+func (w users) reshape(d *device, id record.ID, draft record.Draft) (*written, record.Draft, error) {
 	view, err := d.store.View(id)
 	if err != nil || view == nil {
 		return nil, draft, err

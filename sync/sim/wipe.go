@@ -44,7 +44,7 @@ func (w *world) told(a, b *device) error {
 		w.tally["wiped with its device"]++
 		e.uncertain = true
 	}
-	w.hangUp(d)
+	w.network().hangUp(d)
 	w.outcast.wipe, d.gone = false, true
 	w.devices = slices.DeleteFunc(slices.Clone(w.devices), func(other *device) bool { return other == d })
 	if err := d.store.Close(); err != nil {

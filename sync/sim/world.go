@@ -59,7 +59,7 @@ func (w *world) live(steps int) error {
 	if err := w.heal(); err != nil {
 		return w.failed(err)
 	}
-	if err := w.check(); err != nil {
+	if err := w.checker().check(); err != nil {
 		return w.failed(err)
 	}
 	return nil
@@ -164,26 +164,26 @@ var events = []struct {
 	percent int
 	happens func(*world) error
 }{
-	{"crash", 2, (*world).crash},
-	{"restart", 1, (*world).restart},
-	{"clone", 1, (*world).clone},
-	{"partition", 2, (*world).partition},
-	{"clock", 1, (*world).misset},
-	{"fill", 2, (*world).fill},
-	{"decay", 1, (*world).decay},
-	{"backup", 2, (*world).backUp},
-	{"restore", 1, (*world).bringBack},
-	{"double", 2, (*world).double},
+	{"crash", 2, func(w *world) error { return w.faults().crash() }},
+	{"restart", 1, func(w *world) error { return w.faults().restart() }},
+	{"clone", 1, func(w *world) error { return w.faults().clone() }},
+	{"partition", 2, func(w *world) error { return w.network().partition() }},
+	{"clock", 1, func(w *world) error { return w.faults().misset() }},
+	{"fill", 2, func(w *world) error { return w.faults().fill() }},
+	{"decay", 1, func(w *world) error { return w.faults().decay() }},
+	{"backup", 2, func(w *world) error { return w.faults().backUp() }},
+	{"restore", 1, func(w *world) error { return w.faults().bringBack() }},
+	{"double", 2, func(w *world) error { return w.network().double() }},
 	{"trim", 2, (*world).trim},
-	{"lose", 2, (*world).lose},
-	{"reorder", 2, (*world).reorder},
-	{"cut", 3, (*world).cutOne},
-	{"connect", 12, (*world).connectSome},
-	{"edit", 25, (*world).edit},
-	{"lead", 20, (*world).lead},
-	{"apply", 30, (*world).applySome},
-	{"poll", 30, (*world).pollOne},
-	{"deliver", 100, (*world).deliverSome},
+	{"lose", 2, func(w *world) error { return w.network().lose() }},
+	{"reorder", 2, func(w *world) error { return w.network().reorder() }},
+	{"cut", 3, func(w *world) error { return w.network().cutOne() }},
+	{"connect", 12, func(w *world) error { return w.network().connectSome() }},
+	{"edit", 25, func(w *world) error { return w.users().edit() }},
+	{"lead", 20, func(w *world) error { return w.raft().lead() }},
+	{"apply", 30, func(w *world) error { return w.raft().applySome() }},
+	{"poll", 30, func(w *world) error { return w.network().pollOne() }},
+	{"deliver", 100, func(w *world) error { return w.network().deliverSome() }},
 }
 
 func (w *world) chance(percent int) bool { return w.rand.IntN(100) < percent }
@@ -212,7 +212,7 @@ func (w *world) failed(err error) error {
 
 func (w *world) close() error {
 	for len(w.links) > 0 {
-		w.cut(w.links[0])
+		w.network().cut(w.links[0])
 	}
 	var all []error
 	for _, d := range w.devices {

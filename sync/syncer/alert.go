@@ -71,7 +71,13 @@ func (s *Syncer) SetAlert(alert session.Alert) {
 	}
 }
 
-func (s *Syncer) recordAlert(node record.DeviceID, alert session.Alert) {
+// alertTracker is the part of the syncer that keeps the nodes' alerts and chooses which one to pass on.
+type alertTracker struct{ *Syncer }
+
+// alertTracker returns the syncer's tracking of alerts.
+func (s *Syncer) alertTracker() alertTracker { return alertTracker{s} }
+
+func (s alertTracker) recordAlert(node record.DeviceID, alert session.Alert) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.alerts[node] = nodeAlert{alert, s.cfg.Wall()}
@@ -79,7 +85,7 @@ func (s *Syncer) recordAlert(node record.DeviceID, alert session.Alert) {
 }
 
 // updateAlerts updates the alert that each session reports, and returns the one that users see. The caller holds mu.
-func (s *Syncer) updateAlerts() session.Alert {
+func (s alertTracker) updateAlerts() session.Alert {
 	v := s.alertView()
 	toNodes, toDesktops := uint64(v.sentTo(enrol.Node)), uint64(v.sentTo(enrol.Desktop))
 	nodesChanged, desktopsChanged := s.nodesAlert.Swap(toNodes) != toNodes, s.desktopsAlert.Swap(toDesktops) != toDesktops
@@ -90,7 +96,7 @@ func (s *Syncer) updateAlerts() session.Alert {
 }
 
 // alertFor returns the alert that updateAlerts last chose for peers of a role.
-func (s *Syncer) alertFor(role enrol.Role) session.Alert {
+func (s alertTracker) alertFor(role enrol.Role) session.Alert {
 	if role == enrol.Node {
 		return session.Alert(s.nodesAlert.Load())
 	}
@@ -98,7 +104,7 @@ func (s *Syncer) alertFor(role enrol.Role) session.Alert {
 }
 
 // alertView collects the current alerts. The caller holds mu.
-func (s *Syncer) alertView() alertView {
+func (s alertTracker) alertView() alertView {
 	v := alertView{own: s.ownAlert, live: map[record.DeviceID]session.Alert{}, recent: map[record.DeviceID]session.Alert{}}
 	if s.cfg.Group != nil {
 		leader := s.cfg.Group.Leader()

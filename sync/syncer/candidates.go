@@ -33,10 +33,16 @@ const (
 func (s *Syncer) Alone() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.needsDiscoveryLocked()
+	return s.prober().needsDiscoveryLocked()
 }
 
-func (s *Syncer) needsDiscoveryLocked() bool {
+// prober is the part of the syncer that probes discovered addresses to find out whether a peer answers there.
+type prober struct{ *Syncer }
+
+// prober returns the syncer's probing of discovered addresses.
+func (s *Syncer) prober() prober { return prober{s} }
+
+func (s prober) needsDiscoveryLocked() bool {
 	if s.paused || s.cfg.Group != nil || s.lifetime.Err() != nil {
 		return false
 	}
@@ -49,7 +55,7 @@ func (s *Syncer) needsDiscoveryLocked() bool {
 }
 
 // resetProbeBackoff makes all candidates due at once.
-func (s *Syncer) resetProbeBackoff() {
+func (s prober) resetProbeBackoff() {
 	for _, c := range s.candidates {
 		c.next, c.failed = time.Time{}, 0
 	}
@@ -64,7 +70,7 @@ func (s *Syncer) Sight(address string) {
 	if s.candidates[address] != nil {
 		return
 	}
-	if len(s.candidates) >= candidatesMax && !s.evictCandidate() {
+	if len(s.candidates) >= candidatesMax && !s.prober().evictCandidate() {
 		return
 	}
 	s.candidates[address] = &candidate{}
@@ -72,7 +78,7 @@ func (s *Syncer) Sight(address string) {
 }
 
 // evictCandidate drops the idle candidate that was probed longest ago, and reports whether there was one.
-func (s *Syncer) evictCandidate() bool {
+func (s prober) evictCandidate() bool {
 	oldest := ""
 	for address, c := range s.candidates {
 		if c.busy || s.hasSessionAt(address, c) || c.probedAt.IsZero() {
@@ -87,7 +93,7 @@ func (s *Syncer) evictCandidate() bool {
 }
 
 // hasSessionAt reports whether there is a session with the device at a candidate's address.
-func (s *Syncer) hasSessionAt(address string, c *candidate) bool {
+func (s prober) hasSessionAt(address string, c *candidate) bool {
 	if !c.device.IsZero() {
 		return s.sessions[c.device] != nil
 	}
@@ -101,7 +107,7 @@ func (s *Syncer) hasSessionAt(address string, c *candidate) bool {
 
 // probeDueCandidates dials the candidates that are due and returns the time until the next one, or zero if there is none. The caller
 // holds mu.
-func (s *Syncer) probeDueCandidates() time.Duration {
+func (s prober) probeDueCandidates() time.Duration {
 	if len(s.candidates) == 0 || !s.needsDiscoveryLocked() {
 		return 0
 	}
@@ -129,7 +135,7 @@ func (s *Syncer) probeDueCandidates() time.Duration {
 }
 
 // probe dials a candidate and syncs with it if it proves to belong to the site.
-func (s *Syncer) probe(address string, c *candidate) {
+func (s prober) probe(address string, c *candidate) {
 	conn, err := s.cfg.Dialer.Dial(s.lifetime, address, transport.Session, record.DeviceID{})
 	if err == nil && !s.sharesSite(conn.Peer().Identity) {
 		err = fault.New(fault.Forbidden, "syncer.meetAt", "The device at "+address+" is of another site.")
@@ -140,7 +146,7 @@ func (s *Syncer) probe(address string, c *candidate) {
 }
 
 // recordProbe records a probe's result, and reports whether the connection was kept for a link.
-func (s *Syncer) recordProbe(address string, c *candidate, conn *transport.Conn, err error) bool {
+func (s prober) recordProbe(address string, c *candidate, conn *transport.Conn, err error) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	defer s.wakeSupervisor()
@@ -173,6 +179,6 @@ func (s *Syncer) recordProbe(address string, c *candidate, conn *transport.Conn,
 }
 
 // sharesSite reports whether a device is one to sync with: a node, or a device that reads one of this device's sites.
-func (s *Syncer) sharesSite(who enrol.Identity) bool {
+func (s prober) sharesSite(who enrol.Identity) bool {
 	return who.Role == enrol.Node || slices.ContainsFunc(s.cfg.Credentials.Identity().Sites, func(site string) bool { return slices.Contains(who.Sites, site) })
 }

@@ -30,7 +30,7 @@ func (s *Syncer) connectTo(ctx context.Context, address string) error {
 	if err != nil {
 		return err
 	}
-	if !s.sharesSite(conn.Peer().Identity) {
+	if !s.prober().sharesSite(conn.Peer().Identity) {
 		return errors.Join(fault.New(fault.Forbidden, op, "The device at "+address+" is of another site."), conn.Close())
 	}
 	s.mu.Lock()

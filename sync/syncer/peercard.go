@@ -57,8 +57,14 @@ const (
 	recentExchange = 30 * 24 * time.Hour
 )
 
+// cardExchange is the part of the syncer that builds this device's peer cards and applies those of its peers.
+type cardExchange struct{ *Syncer }
+
+// cardExchange returns the syncer's exchange of peer cards.
+func (s *Syncer) cardExchange() cardExchange { return cardExchange{s} }
+
 // buildCard builds the complete card for a peer.
-func (s *Syncer) buildCard(to enrol.Identity) (peerCard, error) {
+func (s cardExchange) buildCard(to enrol.Identity) (peerCard, error) {
 	c := peerCard{Addresses: s.cfg.Addresses(), Complete: true, Version: s.cfg.Version}
 	c.Addresses = c.Addresses[:min(len(c.Addresses), limit.AddressesMax)]
 	if to.Role == enrol.Node && s.cfg.Credentials.Identity().Role == enrol.Node {
@@ -89,7 +95,7 @@ func (s *Syncer) buildCard(to enrol.Identity) (peerCard, error) {
 // peersToAdvertise returns the devices to list for a peer: nodes, and desktops of the sites that it reads. The selection is stable
 // while the devices stay the same. If not all fit, each peer gets a different subset, so that together they know all. The caller holds
 // mu.
-func (s *Syncer) peersToAdvertise(to enrol.Identity) []advertisedPeer {
+func (s cardExchange) peersToAdvertise(to enrol.Identity) []advertisedPeer {
 	type ranked struct {
 		*peer
 		rank [sha256.Size]byte
@@ -122,7 +128,7 @@ func (s *Syncer) peersToAdvertise(to enrol.Identity) []advertisedPeer {
 }
 
 // abbreviateCard returns c without Others if the peer supports digests, and c unchanged otherwise.
-func (s *Syncer) abbreviateCard(to record.DeviceID, c peerCard) peerCard {
+func (s cardExchange) abbreviateCard(to record.DeviceID, c peerCard) peerCard {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if p := s.peers[to]; p != nil && p.SupportsDigests {
@@ -146,7 +152,7 @@ func decodeCard(raw []byte) (peerCard, error) {
 
 // applyCards records the addresses, devices and version in a peer's cards and returns the spaces that they list. others comes from the
 // second card if there was one.
-func (s *Syncer) applyCards(from enrol.Identity, c *peerCard, others []advertisedPeer) []record.Space {
+func (s cardExchange) applyCards(from enrol.Identity, c *peerCard, others []advertisedPeer) []record.Space {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	own := c.Addresses[:min(len(c.Addresses), limit.AddressesMax)]

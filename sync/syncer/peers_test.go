@@ -33,7 +33,7 @@ func TestADeviceIsListedWhereItSaysThatItIs(t *testing.T) {
 	s := &Syncer{peers: map[record.DeviceID]*peer{}, cfg: Config{Credentials: cluster.Desktop(t, "own", "LYO"), Wall: time.Now}}
 	friend := cluster.Desktop(t, "friend", "LYO").Identity()
 	for _, address := range []string{"192.0.2.1:7300", "127.0.0.1:7300", "desk.example:7000", "192.0.2.1:7300"} {
-		s.applyCards(friend, &peerCard{Addresses: []string{address}}, nil)
+		s.cardExchange().applyCards(friend, &peerCard{Addresses: []string{address}}, nil)
 		if got := s.peers[friend.Device].displayAddress(); got != address {
 			t.Errorf("it says %s and is listed at %s", address, got)
 		}

@@ -94,8 +94,8 @@ func (s *Syncer) sessionConfig(t *peerSession) session.Config {
 		Self: self.Device, Peer: t.peer.Device, Role: session.RoleDesktop, Cluster: self.Cluster.String(), Spaces: t.spaces,
 		CommitsFromRaft: s.cfg.Group != nil, Generation: s.cfg.Generation, Generations: s.cfg.Generations, Devices: s.cfg.Devices, Snapshots: session.SnapshotsOf(s.cfg.Store), Blobs: s.cfg.Store.Blobs(),
 		Trusted: t.peer.Role == enrol.Node, Claims: s.claims, Foremost: s.cfg.Foremost, Log: s.cfg.Log, Whispers: &t.ephemeral,
-		Alert:   func() session.Alert { return s.alertFor(t.peer.Role) },
-		Alerted: func(alert session.Alert) { s.recordAlert(t.peer.Device, alert) },
+		Alert:   func() session.Alert { return s.alertTracker().alertFor(t.peer.Role) },
+		Alerted: func(alert session.Alert) { s.alertTracker().recordAlert(t.peer.Device, alert) },
 	}
 	if self.Role == enrol.Node {
 		c.Role = session.RoleNode
@@ -223,12 +223,12 @@ func (s *Syncer) exchangeCards(ctx context.Context, framed *frameConn, to enrol.
 	if err := framed.conn.SetDeadline(time.Now().Add(cardTimeout)); err != nil {
 		return peerCard{}, err
 	}
-	mine, err := s.buildCard(to)
+	mine, err := s.cardExchange().buildCard(to)
 	if err != nil {
 		return peerCard{}, err
 	}
 	mine.Inactive = inactive
-	first := s.abbreviateCard(to.Device, mine)
+	first := s.cardExchange().abbreviateCard(to.Device, mine)
 	if err := framed.writeCard(first); err != nil {
 		return peerCard{}, err
 	}
@@ -249,7 +249,7 @@ func (s *Syncer) exchangeCards(ctx context.Context, framed *frameConn, to enrol.
 		}
 		others = second.Others
 	}
-	theirs.Spaces = s.applyCards(to, &theirs, others)
+	theirs.Spaces = s.cardExchange().applyCards(to, &theirs, others)
 	return theirs, framed.conn.SetDeadline(time.Time{})
 }
 

@@ -119,7 +119,7 @@ func (s *Syncer) currentStatus() Status {
 	}
 	now := s.cfg.Wall()
 	status := Status{Waiting: s.cfg.Store.PendingCount(), Peers: s.peerStatuses(), Arriving: s.importProgress(now), Inactive: s.Inactive()}
-	status.Alert = s.updateAlerts()
+	status.Alert = s.alertTracker().updateAlerts()
 	s.detectStall(status.Waiting, now)
 	reached := s.isConnected()
 	switch {

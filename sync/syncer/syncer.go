@@ -255,7 +255,7 @@ func (s *Syncer) pollSessions() {
 func (s *Syncer) Fetching(hash record.Hash) bool { return s.claims.Fetching(hash) }
 
 func (s *Syncer) retryLocked() {
-	s.resetProbeBackoff()
+	s.prober().resetProbeBackoff()
 	for _, p := range s.peers {
 		p.failedTurns = 0
 	}
@@ -377,7 +377,7 @@ func (s *Syncer) refresh() time.Duration {
 			}
 		})
 	}
-	soonest := s.probeDueCandidates()
+	soonest := s.prober().probeDueCandidates()
 	if s.status.State == Paused || s.status.State == UpToDate && s.offlineSince.IsZero() || s.status.State == CutOff {
 		return soonest
 	}
