@@ -1,38 +1,38 @@
 # shellcheck shell=bash
-# What a machine needs, and how the parts are built. The scripts beside this one source it; it does nothing by itself.
+# Functions that check prerequisites and build the parts of the program. The other scripts source this file.
 
 top=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 bin=$top/build/bin
 out=$top/build/out
 cd "$top" || exit 1
 
-# Version control stamps need a git that trusts the folder, which a container's often does not.
+# VCS stamping fails unless git trusts the directory, which it often does not in a container.
 export GOFLAGS="${GOFLAGS:+$GOFLAGS }-buildvcs=false"
 
 on_linux() { [ "$(uname -s)" = Linux ]; }
 desktop_tags=desktop,production
 on_linux && desktop_tags=$desktop_tags,webkit2_41
 
-# has_display: whether a window can open. Other systems always have one.
+# has_display: succeeds if a window can be opened. Systems other than Linux always have a display.
 has_display() { ! on_linux || [ -n "${DISPLAY:-}${WAYLAND_DISPLAY:-}" ]; }
 
 say() { printf '%s\n' "$*" >&2; }
 die() { say "$*"; exit 1; }
 
-# has COMMAND: whether the machine knows the command.
+# has COMMAND: succeeds if the command is installed.
 has() { command -v "$1" >/dev/null 2>&1; }
 
-# need_languages: Go and Node, which no script installs, because their versions matter.
-need_languages() {
+# require_toolchains: exits unless Go and Node are installed. No script installs them, because their versions matter.
+require_toolchains() {
   has go || die "Go is missing. Install Go 1.26 or newer: https://go.dev/doc/install"
   has node && has npm || die "Node is missing. Install Node 20.19 or newer with npm: https://nodejs.org"
   node -e 'const [a, b] = process.versions.node.split(".").map(Number); process.exit(a > 20 || (a === 20 && b >= 19) ? 0 : 1)' ||
     die "Node $(node --version) is too old. Install Node 20.19 or newer: https://nodejs.org"
 }
 
-# missing_for WHAT…: Debian's packages that are not there, for: compile, window, look, browse, hosts, scripts, servers, peers,
-# install, setup, appimage.
-missing_for() {
+# missing_packages GROUP…: prints the Debian packages that are missing. The groups are compile, window, look, browse, hosts, scripts,
+# servers, peers, install, setup and appimage.
+missing_packages() {
   local what
   for what in "$@"; do
     case $what in
@@ -93,10 +93,10 @@ missing_for() {
   done | tr ' ' '\n' | sort -u
 }
 
-# need_packages WHAT…: installs what missing_for names, or says how.
-need_packages() {
+# require_packages GROUP…: installs the packages that missing_packages prints, or explains how to install them.
+require_packages() {
   local packages service sudo=
-  mapfile -t packages < <(missing_for "$@")
+  mapfile -t packages < <(missing_packages "$@")
   [ "${#packages[@]}" -eq 0 ] && return 0
   local command="apt-get install -y --no-install-recommends ${packages[*]}"
   has apt-get || die "Missing: ${packages[*]} (names of Debian's packages). Install them with this system's package manager and start again."
@@ -112,11 +112,11 @@ need_packages() {
   for service in dovecot slapd; do
     [[ ${packages[*]} != *$service* ]] || $sudo systemctl disable --now "$service" 2>/dev/null || $sudo invoke-rc.d "$service" stop >&2 || true
   done
-  mapfile -t packages < <(missing_for "$@")
+  mapfile -t packages < <(missing_packages "$@")
   [ "${#packages[@]}" -eq 0 ] || die "Still missing after installing: ${packages[*]}"
 }
 
-# chromium_path: the browser that the journeys drive.
+# chromium_path: prints the path of the browser that the journeys use.
 chromium_path() {
   local name
   for name in "${HOLDFAST_CHROMIUM:-}" chromium chromium-browser google-chrome; do
@@ -125,8 +125,8 @@ chromium_path() {
   return 1
 }
 
-# interface_modules: npm's packages, exactly as locked; nothing to do when they are.
-interface_modules() {
+# install_frontend_modules: installs the npm packages from the lock file, unless they are up to date.
+install_frontend_modules() {
   local lock stamp=frontend/node_modules/.holdfast-lock
   lock=$(sha256sum <frontend/package-lock.json) || return 1
   [ -e "$stamp" ] && [ "$(cat "$stamp")" = "$lock" ] && return 0
@@ -134,10 +134,10 @@ interface_modules() {
   printf '%s\n' "$lock" >"$stamp"
 }
 
-# interface_build: frontend/dist, when a source is newer than it.
-interface_build() {
+# build_frontend: builds frontend/dist if any source is newer than it.
+build_frontend() {
   local page=frontend/dist/index.html
-  interface_modules || return 1
+  install_frontend_modules || return 1
   if [ -e "$page" ] && [ -e frontend/node_modules/.holdfast-bundled ] &&
     [ -z "$(find frontend -path frontend/node_modules -prune -o -path frontend/dist -prune -o -type f -newer "$page" -print -quit)" ]; then
     return 0
@@ -145,24 +145,25 @@ interface_build() {
   (cd frontend && npm run --silent build)
 }
 
-# version: what is built, as the program says it: the version in wails.json and the commit.
+# version: prints the version that the program reports: the version in wails.json, followed by the commit.
 version() {
   local commit
   commit=$(git rev-parse --short HEAD 2>/dev/null) || commit=unknown
   printf '%s+%s' "$(node -p 'require("./wails.json").info.productVersion')" "$commit"
 }
 
-# licence_notices FOLDER PROGRAM…: writes third-party-licences.txt there, for the programs and the interface in them. All paths are absolute.
-licence_notices() {
+# write_licence_notices FOLDER PROGRAM…: writes FOLDER/third-party-licences.txt for the programs and their embedded frontend.
+# All paths must be absolute.
+write_licence_notices() {
   mkdir -p "$1" && go -C build/tools run ./notices -root "$top" -o "$1/third-party-licences.txt" "${@:2}"
 }
 
-# program_static FLAGS…: the program without a window, with no C in it. Without flags it shares the build cache with the checks.
-program_static() {
-  interface_build && CGO_ENABLED=0 go build "$@" -ldflags "-X main.version=$(version)" -o "$bin/holdfast" .
+# build_static FLAGS…: builds the program without a window or cgo. Without flags it shares the build cache with the checks.
+build_static() {
+  build_frontend && CGO_ENABLED=0 go build "$@" -ldflags "-X main.version=$(version)" -o "$bin/holdfast" .
 }
 
-# program_desktop FLAGS…: the program with its window.
-program_desktop() {
-  interface_build && CGO_ENABLED=1 go build "$@" -tags "$desktop_tags" -ldflags "-X main.version=$(version)" -o "$bin/holdfast-desktop" .
+# build_desktop FLAGS…: builds the program with its native window.
+build_desktop() {
+  build_frontend && CGO_ENABLED=1 go build "$@" -tags "$desktop_tags" -ldflags "-X main.version=$(version)" -o "$bin/holdfast-desktop" .
 }

@@ -11,10 +11,10 @@ quick-vitest    6 alone    the affected unit tests of the frontend
 TABLE
 }
 
-# changed_files: committed, uncommitted and new files, with both names of a moved one.
+# changed_files: prints the committed, uncommitted and new files that differ, with both names of a moved file.
 changed_files() { git diff --name-only --no-renames "$HOLDFAST_TEST_SINCE" && git ls-files --others --exclude-standard; }
 
-# changed_frontend PATTERN: those of them below frontend/ that match and still exist, relative to that folder.
+# changed_frontend PATTERN: prints the changed files in frontend/ that match and still exist, relative to that folder.
 changed_frontend() {
   local file
   changed_files | sed -n 's|^frontend/||p' | grep -E "$1" | while read -r file; do [ ! -e "frontend/$file" ] || echo "$file"; done
@@ -45,5 +45,5 @@ stage_quick_vitest() {
   local files
   mapfile -t files < <(changed_frontend '^(src|test)/')
   [ ${#files[@]} -gt 0 ] || return 0
-  interface_modules && cd frontend && npm exec --no -- vitest related --run --passWithNoTests "${files[@]}"
+  install_frontend_modules && cd frontend && npm exec --no -- vitest related --run --passWithNoTests "${files[@]}"
 }

@@ -38,11 +38,11 @@ TABLE
 }
 
 stage_format() {
-  local ugly
-  ugly=$(go_files | xargs -0 gofmt -l) || return 1
-  [ -z "$ugly" ] || { echo "not as gofmt writes them:"; echo "$ugly"; return 1; }
+  local unformatted
+  unformatted=$(go_files | xargs -0 gofmt -l) || return 1
+  [ -z "$unformatted" ] || { echo "not as gofmt writes them:"; echo "$unformatted"; return 1; }
 }
-# Tracked and new files that are still there: a deleted one is listed until git is told.
+# go_files: prints the tracked and new Go files, separated by NUL. It skips deleted files, which git lists until they are staged.
 go_files() {
   local file
   git ls-files -z --cached --others --exclude-standard -- '*.go' ':!testdata' | while IFS= read -r -d '' file; do
@@ -52,10 +52,10 @@ go_files() {
 
 stage_shape() { go -C build/tools run ./importmap -root "$top" && go -C build/tools vet ./... && go -C build/tools test -count=1 ./...; }
 
-# Without C, these checks share their compiled packages with the static program.
+# With cgo disabled, these checks share their compiled packages with the static build.
 stage_vet() { CGO_ENABLED=0 go vet ./... && CGO_ENABLED=0 go vet -tags specimen ./backend/itsm/loan && go vet -tags "$desktop_tags" . ./app/desktop; }
 
-# Nobody runs what this builds, so the compiler need not optimise it; of several packages nothing is linked.
+# The output is never run, so optimisation is disabled. When go build is given several packages, it links nothing.
 stage_cross() {
   local target
   for target in windows/amd64 darwin/arm64; do
@@ -74,42 +74,42 @@ stage_lint() {
     (cd build/tools && "$bin/staticcheck" ./...)
 }
 
-# Without a network there is nothing to compare with; that is said, and is no fault of the code.
+# Without a network the vulnerability databases are unreachable. The stage then passes and is reported as NOT CHECKED.
 stage_advisories() {
   mkdir -p "$bin" && go -C build/tools build -o "$bin/govulncheck" golang.org/x/vuln/cmd/govulncheck &&
-    CGO_ENABLED=0 unless_unreachable "fetching vulnerabilities" "$bin/govulncheck" ./... &&
-    unless_unreachable "audit endpoint returned an error" npm --prefix frontend audit --package-lock-only --audit-level=high
+    CGO_ENABLED=0 run_allowing_offline "fetching vulnerabilities" "$bin/govulncheck" ./... &&
+    run_allowing_offline "audit endpoint returned an error" npm --prefix frontend audit --package-lock-only --audit-level=high
 }
-# unless_unreachable WORDS COMMAND…: fails as the command does, but not when it says by WORDS that it could not ask.
-unless_unreachable() {
-  local words=$1 said status
+# run_allowing_offline TEXT COMMAND…: returns the command's status, but succeeds with a note if the output of a failure contains TEXT.
+run_allowing_offline() {
+  local text=$1 output status
   shift
-  said=$("$@" 2>&1)
+  output=$("$@" 2>&1)
   status=$?
-  printf '%s\n' "$said"
+  printf '%s\n' "$output"
   [ $status -eq 0 ] && return 0
-  grep -qF "$words" <<<"$said" || return $status
+  grep -qF "$text" <<<"$output" || return $status
   echo "the list of published vulnerabilities cannot be reached from here" | tee -a "${HOLDFAST_TEST_NOTES:-/dev/null}"
 }
 
-stage_modules() { interface_modules; }
-npm_script() { interface_modules && (cd frontend && npm run --silent "$@"); }
+stage_modules() { install_frontend_modules; }
+npm_script() { install_frontend_modules && (cd frontend && npm run --silent "$@"); }
 stage_types() { npm_script types; }
 stage_eslint() { npm_script lint; }
 stage_vitest() { npm_script test; }
 stage_api() {
   local description=$out/openapi.json types=$out/api.gen.ts
-  interface_modules && CGO_ENABLED=0 go run . openapi >"$description" && node frontend/test/description.mjs "$description" &&
+  install_frontend_modules && CGO_ENABLED=0 go run . openapi >"$description" && node frontend/test/description.mjs "$description" &&
     (cd frontend && npm exec --no -- openapi-typescript "$description" --root-types --root-types-no-schema-prefix --root-types-keep-casing -o "$types") || return 1
   diff frontend/src/bridge/api.gen.ts "$types" || { echo "the interface's types are those of another API: npm run api in frontend/ makes them anew"; return 1; }
 }
-stage_interface() { interface_build && [ -s frontend/dist/index.html ]; }
+stage_interface() { build_frontend && [ -s frontend/dist/index.html ]; }
 
-# testplan COMMAND: which tests are marked slow, and which packages a change affects. See build/tools/testplan.
+# testplan COMMAND: lists the tests that are marked slow, or the packages that a change affects. See build/tools/testplan.
 testplan() { go -C build/tools run ./testplan -root "$top" "$@"; }
 
-# With their small heaps, tests and compiler would spend a sixth of their time collecting garbage. The stage vet does the vetting.
-go_test() { TMPDIR=$(quick_folder) GOGC=300 go test -vet=off -timeout 24m "$@"; }
+# At the default GOGC, the tests and the compiler spend a sixth of their time collecting garbage. go vet runs in its own stage.
+go_test() { TMPDIR=$(fast_temp_dir) GOGC=300 go test -vet=off -timeout 24m "$@"; }
 
 race_packages() {
   local all without
@@ -141,8 +141,9 @@ stage_slow() {
 
 stage_scenarios() { CGO_ENABLED=0 go test -vet=off -v -parallel 2 -count=1 -timeout 24m ./app/scenario/...; }
 
-# quick_folder: in memory where there is room. What a disk takes to sync would be much of the time of tests that cut its power themselves.
-quick_folder() {
+# fast_temp_dir: prints /dev/shm if it has 4 GiB free, or else the usual temporary directory. On a real disk, tests that simulate power
+# loss would spend much of their time in fsync.
+fast_temp_dir() {
   local folder=/dev/shm
   [ -w "$folder" ] && (($(df -Pm "$folder" | awk 'NR == 2 { print $4 }') >= 4096)) || folder="${TMPDIR:-/tmp}"
   echo "$folder"
@@ -150,17 +151,17 @@ quick_folder() {
 
 stage_simulation() { CGO_ENABLED=0 go_test -count=1 -run 'TestSeeds|TestMutants' ./sync/sim -seeds 200 -mutants 2; }
 
-stage_desktop() { program_desktop && go test -count=1 -tags "$desktop_tags" ./app/desktop; }
+stage_desktop() { build_desktop && go test -count=1 -tags "$desktop_tags" ./app/desktop; }
 stage_window() {
-  program_desktop && mkdir -p "$out" && go -C build/tools build -o "$bin/screen" ./screen &&
+  build_desktop && mkdir -p "$out" && go -C build/tools build -o "$bin/screen" ./screen &&
     "$bin/screen" -program "$bin/holdfast-desktop" -expect "Start a new site" -expect "Join with an invite" -shot "$out/window.png"
 }
 
-stage_installed() { program_desktop && build/linux/installed.sh "$bin/holdfast-desktop"; }
+stage_installed() { build_desktop && build/linux/installed.sh "$bin/holdfast-desktop"; }
 
-# The journeys get the program to drive, the same with a kind of records that only tests have, and the browser to drive them with.
+# The journeys need the program, a second build of it with a test-only record kind, and a browser.
 stage_journeys() {
-  program_static && CGO_ENABLED=0 go build -tags specimen -o "$bin/holdfast-specimen" . && cd frontend &&
+  build_static && CGO_ENABLED=0 go build -tags specimen -o "$bin/holdfast-specimen" . && cd frontend &&
     HOLDFAST_BINARY="$bin/holdfast" HOLDFAST_SPECIMEN="$bin/holdfast-specimen" HOLDFAST_CHROMIUM="$(chromium_path)" HOLDFAST_OUT="$out/journeys" npm run --silent e2e
 }
 
@@ -180,7 +181,7 @@ stage_readme() {
   return $status
 }
 
-# Each released folder brings its own checks, which stay as they were written for that release. They lie beside the project, not in it.
+# Each release's folder has its own checks, which stay as they were written for that release. The folders are outside the repository.
 stage_released() {
   local checks=() check failed=0
   mapfile -t checks < <(compgen -G "$top/../shared/released/*/check.sh")
@@ -188,18 +189,18 @@ stage_released() {
     echo "no data of released programs lies beside the project (../shared/released)" | tee -a "${HOLDFAST_TEST_NOTES:-/dev/null}"
     return 0
   fi
-  program_static || return 1
-  TMPDIR=$(quick_folder)
+  build_static || return 1
+  TMPDIR=$(fast_temp_dir)
   export TMPDIR
   for check in "${checks[@]}"; do
     echo "== $(basename "$(dirname "$check")")"
     "$check" "$bin/holdfast" || failed=1
-    [ ! -e "$(dirname "$check")/api-client.sh" ] || on_new_site "$(dirname "$check")/api-client.sh" || failed=1
+    [ ! -e "$(dirname "$check")/api-client.sh" ] || run_against_new_site "$(dirname "$check")/api-client.sh" || failed=1
   done
   return $failed
 }
-# on_new_site SCRIPT: runs SCRIPT URL TOKEN against a site made for it, on loopback.
-on_new_site() {
+# run_against_new_site SCRIPT: creates a temporary site, serves it on loopback and runs SCRIPT URL TOKEN.
+run_against_new_site() {
   local folder program status=1
   folder=$(mktemp -d) || return 1
   "$bin/holdfast" init --site TST --name Test --person Tess --recovery-key "$folder/key" --data "$folder/data" || { rm -rf "$folder"; return 1; }
@@ -218,8 +219,8 @@ on_new_site() {
   return $status
 }
 
-# needs STAGE: the Debian packages that it takes, in the words of machine.sh.
-needs() {
+# required_package_groups STAGE: prints the groups of Debian packages that a stage needs. See missing_packages in machine.sh.
+required_package_groups() {
   case $1 in
     vet | desktop | lint) echo compile window ;;
     window) echo compile window look ;;
@@ -233,16 +234,17 @@ needs() {
   esac
 }
 
-names() { stages | awk '{print $1}'; }
+list_stage_names() { stages | awk '{print $1}'; }
 
-# marked: processes that carry a stage's mark. A stage leaves nothing running.
-marked() { grep -lzsxF "HOLDFAST_TEST_STAGE=$1" /proc/[0-9]*/environ | grep -oE '[0-9]+'; }
+# marked_pids MARKER: prints the processes that have a stage's marker in their environment. A stage must leave none running.
+marked_pids() { grep -lzsxF "HOLDFAST_TEST_STAGE=$1" /proc/[0-9]*/environ | grep -oE '[0-9]+'; }
 
-# settle MARK LOG: waits for the stage's last processes, kills those that stay and says so.
-settle() {
+# check_leftover_processes MARKER LOG: waits up to 5 seconds for a stage's processes to exit. If any remain, it logs them, kills them
+# and fails.
+check_leftover_processes() {
   local left
   for _ in $(seq 20); do
-    left=$(marked "$1")
+    left=$(marked_pids "$1")
     [ -n "$left" ] || return 0
     sleep 0.25
   done
@@ -251,19 +253,19 @@ settle() {
   return 1
 }
 
-running= # the process group of the stage under way
+running= # the process group of the current stage
 mark=
 lanes=() # the processes that run the compute stages
 stop_all() {
   trap - EXIT INT TERM
   [ ${#lanes[@]} -eq 0 ] || kill "${lanes[@]}" 2>/dev/null
   [ -z "$running" ] || kill -KILL -- "-$running" 2>/dev/null
-  [ -z "$mark" ] || kill -KILL $(marked "$mark") 2>/dev/null
+  [ -z "$mark" ] || kill -KILL $(marked_pids "$mark") 2>/dev/null
 }
 trap stop_all EXIT
 trap 'stop_all; exit 130' INT TERM
 
-# run_in_pairs NAME…: runs the stages two at a time, each lane taking the next one that is free. Its status is how many failed.
+# run_in_pairs NAME…: runs the stages on two workers, each of which claims the next unclaimed stage. It returns the number of failures.
 run_in_pairs() {
   local taken lane failed=0
   taken=$(mktemp -d) || return $#
@@ -291,13 +293,13 @@ run_in_pairs() {
   return $failed
 }
 
-# column NAME NUMBER: one column of a stage's line in the table.
-column() { { stages; quick_stages; } | awk -v name="$1" -v at="$2" '$1 == name {print $at}'; }
+# table_column NAME NUMBER: prints one column of a stage's row in the table.
+table_column() { { stages; quick_stages; } | awk -v name="$1" -v at="$2" '$1 == name {print $at}'; }
 
-# run_stage NAME: runs it in a process group of its own, within its time, and reports.
+# run_stage NAME: runs a stage in its own process group, enforces its time limit and prints the result.
 run_stage() {
   local name=$1 minutes log=$out/logs/$1.log notes=$out/logs/$1.notes began=$SECONDS status
-  minutes=$(column "$name" 2)
+  minutes=$(table_column "$name" 2)
   rm -f "$notes"
   mark=$$-$name-$RANDOM
   HOLDFAST_TEST_STAGE=$mark HOLDFAST_TEST_NOTES=$notes NO_COLOR=1 FORCE_COLOR=0 \
@@ -307,7 +309,7 @@ run_stage() {
   status=$?
   kill -KILL -- "-$running" 2>/dev/null
   running=
-  settle "$mark" "$log" || [ $status -ne 0 ] || status=1
+  check_leftover_processes "$mark" "$log" || [ $status -ne 0 ] || status=1
   mark=
   if [ $status -eq 0 ]; then
     printf 'ok    %-14s %4d s\n' "$name" $((SECONDS - began))
@@ -316,7 +318,7 @@ run_stage() {
   fi
   printf 'FAIL  %-14s %4d s\n' "$name" $((SECONDS - began))
   [ $status -ne 124 ] && [ $status -ne 137 ] || echo "      it took more than $minutes minutes"
-  # What failed comes first: of a test that hung, the end shows only what it left behind.
+  # Print the failures first: when a test hangs, the end of the log shows only what it left behind.
   { grep -aE -A4 '^ *--- FAIL|^panic: |running tests:' "$log" | head -n 60; echo "the end of it:"; tail -n 15 "$log"; } | sed -E 's/\x1b\[[0-9;]*m//g; s/^/      /' | cut -c1-300
   echo "      all of it: ${log#"$top"/}"
   return 1
@@ -333,19 +335,19 @@ main() {
       export HOLDFAST_TEST_SINCE
       mapfile -t chosen < <(quick_stages | awk '{print $1}')
       ;;
-    '') mapfile -t chosen < <(names) ;;
-    *) for name in "$@"; do names | grep -qx -- "$name" || die "There is no stage “$name”. These are: $(names | paste -sd' ')"; done ;;
+    '') mapfile -t chosen < <(list_stage_names) ;;
+    *) for name in "$@"; do list_stage_names | grep -qx -- "$name" || die "There is no stage “$name”. These are: $(list_stage_names | paste -sd' ')"; done ;;
   esac
   for name in "${chosen[@]}"; do
-    read -ra wanted <<<"${wanted[*]} $(needs "$name")"
-    case $(column "$name" 3) in
+    read -ra wanted <<<"${wanted[*]} $(required_package_groups "$name")"
+    case $(table_column "$name" 3) in
       first) first+=("$name") ;;
       compute) paired+=("$name") ;;
       alone) alone+=("$name") ;;
     esac
   done
-  need_languages
-  need_packages "${wanted[@]}"
+  require_toolchains
+  require_packages "${wanted[@]}"
   mkdir -p "$out/logs"
   for name in "${first[@]}"; do run_stage "$name" || failed=$((failed + 1)); done
   run_in_pairs "${paired[@]}"

@@ -1,20 +1,20 @@
 # shellcheck shell=bash
-# How the packages for Linux are put together. package.sh and installed.sh source it after machine.sh.
+# Functions that assemble the Linux packages. package.sh and installed.sh source this file after machine.sh.
 
-# linux_tree PROGRAM FOLDER [RUNTIME]: lays the program, its licence notices and what makes it known to a desktop below FOLDER/usr.
-# The notices cover the Go program RUNTIME too.
-linux_tree() {
+# install_linux_tree PROGRAM FOLDER [RUNTIME]: installs the program, its licence notices and its desktop integration files in FOLDER/usr.
+# If the Go program RUNTIME is given, the notices cover it too.
+install_linux_tree() {
   install -D -m 755 "$1" "$2/usr/bin/holdfast"
   install -D -m 644 build/linux/holdfast.desktop "$2/usr/share/applications/holdfast.desktop"
   install -D -m 644 build/linux/holdfast-types.xml "$2/usr/share/mime/packages/holdfast.xml"
   install -D -m 644 build/linux/holdfast.svg "$2/usr/share/icons/hicolor/scalable/apps/holdfast.svg"
   install -D -m 644 build/appicon.png "$2/usr/share/icons/hicolor/512x512/apps/holdfast.png"
   install -d -m 755 "$2/usr/share/doc/holdfast"
-  licence_notices "$2/usr/share/doc/holdfast" "$1" "${@:3}"
+  write_licence_notices "$2/usr/share/doc/holdfast" "$1" "${@:3}"
 }
 
-# debian_package TREE VERSION FILE [FLAG…]: packs a tree of linux_tree. The flags go to dpkg-deb.
-debian_package() {
+# build_debian_package TREE VERSION FILE [FLAG…]: builds a .deb from the output of install_linux_tree. The flags are passed to dpkg-deb.
+build_debian_package() {
   install -d -m 755 "$1" "$1/DEBIAN"
   cat >"$1/DEBIAN/control" <<CONTROL
 Package: holdfast
@@ -33,24 +33,25 @@ CONTROL
   dpkg-deb --root-owner-group "${@:4}" --build "$1" "$3" >&2
 }
 
-# These belong to the computer's C library, graphics drivers and fonts. Copies of them would not fit what else is there.
-of_the_computer='/(ld-linux[^/]*|lib(c|m|dl|rt|pthread|resolv|gcc_s|stdc\+\+|GL|EGL|GLX|GLdispatch|OpenGL|drm|gbm|X11|X11-xcb|xcb|wayland-client|fontconfig|freetype|expat|z))\.so'
+# The C library, graphics drivers and font libraries come from the host. Bundled copies would not match the rest of its system.
+host_libraries='/(ld-linux[^/]*|lib(c|m|dl|rt|pthread|resolv|gcc_s|stdc\+\+|GL|EGL|GLX|GLdispatch|OpenGL|drm|gbm|X11|X11-xcb|xcb|wayland-client|fontconfig|freetype|expat|z))\.so'
 
-# bring_webkit TREE: makes of a tree of linux_tree the folder of an AppImage, which runs where neither GTK nor WebKitGTK is installed.
-bring_webkit() {
+# bundle_webkit TREE: turns the output of install_linux_tree into an AppDir that runs on systems without GTK or WebKitGTK.
+bundle_webkit() {
   local tree=$1 processes program
   processes=$(pkg-config --variable=libdir webkit2gtk-4.1)/webkit2gtk-4.1
   install -D -t "$tree/usr/webkit" "$processes"/WebKit{Web,Network}Process
   cp -r "$processes/injected-bundle" "$tree/usr/webkit"
-  ldd "$tree/usr/bin/holdfast" "$tree"/usr/webkit/WebKit* | awk '$2 == "=>" { print $3 }' | sort -u | grep -vE "$of_the_computer" >"$tree/brought"
+  ldd "$tree/usr/bin/holdfast" "$tree"/usr/webkit/WebKit* | awk '$2 == "=>" { print $3 }' | sort -u | grep -vE "$host_libraries" >"$tree/brought"
   xargs install -D -m 644 -t "$tree/usr/lib" <"$tree/brought"
-  bring_licences "$tree" <"$tree/brought"
+  bundle_licences "$tree" <"$tree/brought"
   rm "$tree/brought"
   for program in "$tree/usr/bin/holdfast" "$tree"/usr/webkit/WebKit*; do
-    # shellcheck disable=SC2016 # the loader fills it in
+    # shellcheck disable=SC2016 # the dynamic loader expands $ORIGIN
     patchelf --force-rpath --set-rpath '$ORIGIN/../lib' "$program"
   done
-  # WebKit starts its processes from a folder that is compiled into it. AppRun opens ours as descriptor 9; slashes keep the length.
+  # WebKit starts its helper processes from a compiled-in path, which is patched here. AppRun opens the bundled directory as
+  # descriptor 9, and the trailing slashes preserve the length of the path.
   FROM=$processes perl -0777 -pi -e 's{\Q$ENV{FROM}\E}{"/proc/self/fd/9" . "/" x (length($&) - 15)}ge' "$tree"/usr/lib/libwebkit2gtk-4.1.so.*
   install -D -m 644 -t "$tree/usr/share/schemas" /usr/share/glib-2.0/schemas/gschemas.compiled
   install -m 755 build/linux/AppRun "$tree"
@@ -58,16 +59,16 @@ bring_webkit() {
   cp build/appicon.png "$tree/.DirIcon"
 }
 
-# own_runtime FILE [DIGEST]: builds the program that stands before the squashfs image with that SHA-256.
-own_runtime() {
+# build_appimage_runtime FILE [DIGEST]: builds the AppImage runtime, which precedes the squashfs image whose SHA-256 is DIGEST.
+build_appimage_runtime() {
   rm -f "$1"
   CGO_ENABLED=0 go -C build/tools build -trimpath -ldflags "-s -w -X main.digest=${2:-}" -o "$1" ./appimage
-  # Desktops know an AppImage of type 2 by these bytes, in the padding of its ELF header.
+  # Desktops recognise a type 2 AppImage by these magic bytes in the padding of its ELF header.
   printf 'AI\002' | dd of="$1" bs=1 seek=8 conv=notrunc status=none
 }
 
-# bring_licences TREE: copies the terms of the Debian packages whose libraries are named on standard input.
-bring_licences() {
+# bundle_licences TREE: copies the licences of the Debian packages that own the libraries listed on standard input.
+bundle_licences() {
   local package
   for package in $(xargs realpath | sed 's|.*/|*/|' | xargs dpkg-query --search | cut -d: -f1 | sort -u); do
     install -D -m 644 "/usr/share/doc/$package/copyright" "$1/usr/share/doc/$package/copyright"
