@@ -42,7 +42,7 @@ const (
 	aheadBytes = 1 << 20
 )
 
-// ReadLines reads an export. Records that are here already are skipped.
+// ReadLines returns a reader for an export. Records that already exist are skipped.
 func ReadLines(from io.Reader, kinds record.Catalogue, views Views) *ExportReader {
 	scanner := bufio.NewScanner(from)
 	scanner.Buffer(make([]byte, 64<<10), lineBytesMax)

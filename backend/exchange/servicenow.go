@@ -153,9 +153,6 @@ func (l *Log) parseTime(text string) (time.Time, error) {
 	return time.ParseInLocation(l.mapping.DateLayout, text, l.mapping.Zone)
 }
 
-// Count returns the number of remaining incidents and rejected lines. It cannot foresee the records that they refer to.
-func (l *Log) Count() int { return len(l.queue) + len(l.groups) }
-
 // Next implements Source.
 func (l *Log) Next() (Item, error) {
 	if len(l.queue) == 0 && len(l.groups) > 0 {

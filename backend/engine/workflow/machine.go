@@ -19,7 +19,6 @@ const (
 
 // Machine answers questions about a valid workflow. It is immutable and safe for concurrent use.
 type Machine struct {
-	kind        string
 	initial     string
 	states      []State
 	byKey       map[string]State
@@ -33,7 +32,7 @@ func New(d Definition) (*Machine, error) {
 	if err := finding.Error(Check(d), "workflow.New", "The life cycle of "+d.Kind); err != nil {
 		return nil, err
 	}
-	m := &Machine{kind: d.Kind, states: slices.Clone(d.States), byKey: map[string]State{}, transitions: map[string][]Transition{}}
+	m := &Machine{states: slices.Clone(d.States), byKey: map[string]State{}, transitions: map[string][]Transition{}}
 	for _, s := range d.States {
 		m.byKey[s.Key] = s
 		if s.Initial {
@@ -67,16 +66,13 @@ func (m *Machine) For(value func(field string) string) *Machine {
 	if known, found := m.variants.Load(string(met)); found {
 		return known.(*Machine)
 	}
-	variant := &Machine{kind: m.kind, initial: m.initial, states: m.states, byKey: m.byKey, transitions: map[string][]Transition{}}
+	variant := &Machine{initial: m.initial, states: m.states, byKey: m.byKey, transitions: map[string][]Transition{}}
 	for from, steps := range m.transitions {
 		variant.transitions[from] = slices.DeleteFunc(slices.Clone(steps), func(t Transition) bool { return excluded[[2]string{t.From, t.To}] })
 	}
 	known, _ := m.variants.LoadOrStore(string(met), variant)
 	return known.(*Machine)
 }
-
-// Kind returns the kind of record that the workflow applies to.
-func (m *Machine) Kind() string { return m.kind }
 
 // Initial returns the state in which records start.
 func (m *Machine) Initial() string { return m.initial }
