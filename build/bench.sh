@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs the performance benchmarks and prints one JSON line per measurement. ./build/bench.sh -only sync/node runs a subset, and
-# -list prints the measurements with their benchmarks. They are defined in build/tools/figures/table.go.
+# -list prints the measurements with their benchmarks. They are defined in build/tools/benchmarks/table.go.
 # ./build/bench.sh --peers compares the program with SQLite, PouchDB and Fossil on the same tickets; -tickets N sets their number.
 set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/machine.sh"
@@ -15,5 +15,5 @@ if [ "${1:-}" = --peers ]; then
   build_static
   exec go run ./app/scenario/peers -program "$bin/holdfast" -modules "$modules" "$@"
 fi
-go -C build/tools build -o "$bin/figures" ./figures
-exec "$bin/figures" -root "$top" "$@"
+go -C build/tools build -o "$bin/benchmarks" ./benchmarks
+exec "$bin/benchmarks" -root "$top" "$@"

@@ -56,7 +56,7 @@ func listManualPages(_ context.Context, in *manualInput) (*Body[Manual], error) 
 func getManualPage(_ context.Context, in *manualPageInput) (*Body[ManualPage], error) {
 	for _, page := range docs.Manual(in.Language) {
 		if page.Name == in.Name {
-			html := markdown.New().HTML(page.Linked("/manual/", Base+"/manual/pictures/"))
+			html := markdown.New().HTML(page.RewriteLinks("/manual/", Base+"/manual/pictures/"))
 			return Respond(ManualPage{Name: page.Name, Title: page.Title, Part: page.Part, Language: page.Language, HTML: html}, nil)
 		}
 	}

@@ -1,4 +1,4 @@
-// Package docs puts the manual and the pages for emergencies into the program: whoever needs them may have nothing else at hand.
+// Package docs embeds the manual and the emergency runbooks in the program, so that they are available when nothing else is.
 package docs
 
 import (
@@ -11,19 +11,19 @@ import (
 //go:embed *.md runbooks/*.md manual
 var files embed.FS
 
-// Runbooks gives the pages in Markdown; README.md says which one helps.
+// Runbooks returns the runbooks as Markdown files. README.md is their index.
 func Runbooks() fs.FS {
 	pages, err := fs.Sub(files, "runbooks")
 	if err != nil {
-		panic(err) // the folder is a part of the program
+		panic(err) // the folder is embedded
 	}
 	return pages
 }
 
-// Overview is the name of the page that says which one helps.
+// Overview is the name of the index page, which says which runbook to use when.
 const Overview = "README"
 
-// RunbookNames gives the names of all pages.
+// RunbookNames returns the names of all runbooks, including Overview, without the file extension.
 func RunbookNames() []string {
 	names, _ := fs.Glob(Runbooks(), "*.md") // the pattern is well formed
 	for i, file := range names {
@@ -32,11 +32,12 @@ func RunbookNames() []string {
 	return names
 }
 
-// pageLink is a link to another page, perhaps to a part of it.
-var pageLink = regexp.MustCompile(`\[([^\]]+)\]\(([a-z-]+)\.md(?:#[^)]*)?\)`)
+// runbookLink matches a Markdown link to another runbook, with an optional anchor.
+var runbookLink = regexp.MustCompile(`\[([^\]]+)\]\(([a-z-]+)\.md(?:#[^)]*)?\)`)
 
-// Runbook gives a page for where links lead nowhere: each says by which command its page is shown.
+// Runbook returns a runbook for display where links cannot be followed, such as a terminal. Each link to another runbook is replaced by its
+// text and the command that shows that runbook.
 func Runbook(name string) (string, error) {
 	text, err := fs.ReadFile(Runbooks(), name+".md")
-	return pageLink.ReplaceAllString(string(text), "$1 (holdfast runbook $2)"), err
+	return runbookLink.ReplaceAllString(string(text), "$1 (holdfast runbook $2)"), err
 }

@@ -9,7 +9,7 @@ import (
 	"unicode"
 )
 
-// The parts of the manual. Tasks are told in each language, the others in English.
+// The parts of the manual. Tasks are available in every language; the other parts are in English only.
 const (
 	Tasks       = "tasks"
 	Emergencies = "emergencies"
@@ -23,36 +23,38 @@ type Page struct {
 	file                        string
 }
 
-// forBuilders are of no use without the source.
-var forBuilders = []string{"architecture.md", "contributing.md", "libraries.md", "scenarios.md", "packages.md", "performance.md"}
+// developerPages are left out of the manual, because they are useful only with the source code.
+var developerPages = []string{"architecture.md", "contributing.md", "libraries.md", "scenarios.md", "packages.md", "performance.md"}
 
-var link = regexp.MustCompile(`(!?)\[([^\]]*)\]\(([^):#]*)(?:#[^)]*)?\)`)
+var markdownLink = regexp.MustCompile(`(!?)\[([^\]]*)\]\(([^):#]*)(?:#[^)]*)?\)`)
 
-// Manual gives all pages for a reader of "de", or else of English: the tasks in the order of their table of contents, then the others.
+// Manual returns all pages: the tasks in the order of their table of contents, then the runbooks and the reference. The tasks are in German
+// if language is "de", and in English otherwise.
 func Manual(language string) []Page {
 	folder := "manual/en"
 	if language == "de" {
 		folder = "manual/de"
 	}
-	contents, _ := files.ReadFile(folder + "/README.md") // all of these are parts of the program
+	contents, _ := files.ReadFile(folder + "/README.md") // embedded files cannot fail to read
 	var names []string
-	for _, found := range link.FindAllStringSubmatch(string(contents), -1) {
+	for _, found := range markdownLink.FindAllStringSubmatch(string(contents), -1) {
 		names = append(names, path.Join(folder, found[3]))
 	}
 	runbooks, _ := fs.Glob(files, "runbooks/*.md")
 	reference, _ := fs.Glob(files, "*.md")
 	var pages []Page
 	for _, file := range slices.Concat(names, runbooks, reference) {
-		if page, is := pageIn(file); is {
+		if page, ok := loadPage(file); ok {
 			pages = append(pages, page)
 		}
 	}
 	return pages
 }
 
-func pageIn(file string) (Page, bool) {
+// loadPage reads an embedded page. It returns false if the file does not exist or is one of developerPages.
+func loadPage(file string) (Page, bool) {
 	raw, err := files.ReadFile(file)
-	if err != nil || slices.Contains(forBuilders, file) {
+	if err != nil || slices.Contains(developerPages, file) {
 		return Page{}, false
 	}
 	page := Page{Name: strings.ToLower(strings.TrimSuffix(path.Base(file), ".md")), Language: "en", file: file}
@@ -68,45 +70,48 @@ func pageIn(file string) (Page, bool) {
 	return page, true
 }
 
-// Linked gives the text with its links leading below the addresses of pages and pictures. A link to what is not in the program keeps only its words.
-func (p Page) Linked(pages, pictures string) string {
-	return link.ReplaceAllStringFunc(p.Text, func(whole string) string {
-		found := link.FindStringSubmatch(whole)
+// RewriteLinks returns the page's Markdown with its links rewritten to start with the URL prefixes pages and pictures. A link to anything that is
+// not in the manual is replaced by its text.
+func (p Page) RewriteLinks(pages, pictures string) string {
+	return markdownLink.ReplaceAllStringFunc(p.Text, func(match string) string {
+		found := markdownLink.FindStringSubmatch(match)
 		words, target := found[2], path.Join(path.Dir(p.file), found[3])
 		if found[1] != "" {
 			return "![" + words + "](" + pictures + path.Base(target) + ")"
 		}
-		if other, is := pageIn(target); is {
+		if other, ok := loadPage(target); ok {
 			return "[" + words + "](" + pages + other.Name + ")"
 		}
 		return words
 	})
 }
 
-// Picture gives a PNG by the name of its file.
+// Picture returns the embedded PNG with the given file name.
 func Picture(name string) ([]byte, error) { return files.ReadFile("manual/pictures/" + name) }
 
-// Find keeps the pages that have all the words, in any case. Those whose title fits them best come first, and tasks before others.
-func Find(pages []Page, typed string) []Page {
-	words := strings.Fields(strings.ToLower(typed))
+// Find returns the pages that contain every word of the query, ignoring case. The best title matches come first. Ties keep their order,
+// which for the result of Manual puts tasks first.
+func Find(pages []Page, query string) []Page {
+	words := strings.Fields(strings.ToLower(query))
 	found := slices.DeleteFunc(slices.Clone(pages), func(p Page) bool {
 		text := strings.ToLower(p.Title + " " + p.Text)
 		return slices.ContainsFunc(words, func(word string) bool { return !strings.Contains(text, word) })
 	})
-	slices.SortStableFunc(found, func(a, b Page) int { return fit(b.Title, words) - fit(a.Title, words) })
+	slices.SortStableFunc(found, func(a, b Page) int { return titleScore(b.Title, words) - titleScore(a.Title, words) })
 	return found
 }
 
-// fit counts the words that stand in a title, twice where they stand whole. Two words of it may be typed as one, as "back up" is.
-func fit(title string, words []string) (points int) {
+// titleScore awards 2 points for each query word that is a whole word of the title, and 1 for a substring. The title without its spaces
+// counts as a whole word, so "backup" matches "Back up".
+func titleScore(title string, words []string) (score int) {
 	title = strings.ToLower(title)
 	parts := strings.FieldsFunc(title, func(r rune) bool { return !unicode.IsLetter(r) })
 	for _, word := range words {
 		if slices.Contains(parts, word) || word == strings.Join(parts, "") {
-			points += 2
+			score += 2
 		} else if strings.Contains(title, word) {
-			points++
+			score++
 		}
 	}
-	return points
+	return score
 }

@@ -15,7 +15,8 @@ func TestEveryTaskIsInBothLanguages(t *testing.T) {
 	}
 	written, err := fs.Glob(files, "manual/*/*.md")
 	for _, file := range written {
-		if path.Base(file) != "README.md" && !slices.ContainsFunc(slices.Concat(english, german), func(p Page) bool { return p.file == file }) {
+		isListed := slices.ContainsFunc(slices.Concat(english, german), func(p Page) bool { return p.file == file })
+		if path.Base(file) != "README.md" && !isListed {
 			t.Errorf("no table of contents has %s", file)
 		}
 	}
@@ -24,13 +25,13 @@ func TestEveryTaskIsInBothLanguages(t *testing.T) {
 	}
 }
 
-func TestEveryLinkLeadsSomewhere(t *testing.T) {
+func TestNoLinkIsBroken(t *testing.T) {
 	readme, err := os.ReadFile("../../README.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, page := range slices.Concat(Manual("en"), Manual("de"), []Page{{Text: string(readme), file: "../../README.md"}}) {
-		for _, found := range link.FindAllStringSubmatch(page.Text, -1) {
+		for _, found := range markdownLink.FindAllStringSubmatch(page.Text, -1) {
 			if _, err := os.Stat(path.Join(path.Dir(page.file), found[3])); err != nil {
 				t.Errorf("%s: %v", page.file, err)
 			}
@@ -38,13 +39,14 @@ func TestEveryLinkLeadsSomewhere(t *testing.T) {
 	}
 }
 
-func TestWordsFindTheirTaskFirst(t *testing.T) {
-	for typed, want := range map[[2]string]string{
-		{"en", "Back up"}: "back-up", {"en", "second laptop"}: "add-a-laptop", {"de", "sichern"}: "back-up", {"de", "INVENTUR"}: "take-stock",
+func TestSearchRanksTheMatchingTaskFirst(t *testing.T) {
+	for query, want := range map[[2]string]string{
+		{"en", "Back up"}: "back-up", {"en", "second laptop"}: "add-a-laptop",
+		{"de", "sichern"}: "back-up", {"de", "INVENTUR"}: "take-stock",
 		{"en", "help"}: "get-help", {"en", "backup"}: "back-up",
 	} {
-		if found := Find(Manual(typed[0]), typed[1]); len(found) == 0 || found[0].Name != want {
-			t.Errorf("%s does not find %s first", typed, want)
+		if found := Find(Manual(query[0]), query[1]); len(found) == 0 || found[0].Name != want {
+			t.Errorf("%s does not find %s first", query, want)
 		}
 	}
 }

@@ -15,20 +15,20 @@ window_pid=
 
 stop_process() { kill "$1" 2>/dev/null && timeout 20 tail --pid="$1" -s 0.1 -f /dev/null; }
 
-leave() {
+clean_up() {
   local status=$?
   [ $status -eq 0 ] || [ -z "${DISPLAY:-}" ] || import -window root "$out/installed.png" || true
-  [ $status -eq 0 ] || tail -n 20 "$work/said" || true
+  [ $status -eq 0 ] || tail -n 20 "$work/output.log" || true
   for pid in $window_pid $display; do
     stop_process "$pid" || true
   done
   rm -rf "$work"
 }
 unset DISPLAY
-trap leave EXIT
+trap clean_up EXIT
 
 # run_as_user COMMAND…: runs the command as an ordinary user whose search paths start with the installed package.
-person() {
+run_as_user() {
   local become=()
   [ "$(id -u)" -ne 0 ] || become=(setpriv --reuid=nobody --regid=nogroup --clear-groups)
   "${become[@]}" env -i -C "$home" HOME="$home" PATH="$root/usr/bin:/usr/bin:/bin" XDG_DATA_DIRS="$root/usr/share:/usr/share" DISPLAY="${DISPLAY:-}" \
@@ -47,7 +47,7 @@ await() {
 }
 
 find_window() { xdotool search --onlyvisible --name "$1"; }
-dpkg_in_root() { PATH=$PATH:/usr/sbin:/sbin dpkg --root="$root" --force-not-root,depends,script-chrootless --log=/dev/null "$@" >>"$work/said" 2>&1; }
+dpkg_in_root() { PATH=$PATH:/usr/sbin:/sbin dpkg --root="$root" --force-not-root,depends,script-chrootless --log=/dev/null "$@" >>"$work/output.log" 2>&1; }
 
 # press_until TITLE KEY: presses KEY until a window has TITLE, because a key is lost if the page is not listening yet.
 press_until() {
@@ -73,18 +73,18 @@ update-mime-database "$root/usr/share/mime" 2>/dev/null
 chmod a+rx "$work" "$root"
 [ "$(id -u)" -ne 0 ] || chown nobody "$home"
 
-Xvfb -displayfd 3 -screen 0 1440x900x24 -nolisten tcp -noreset 3>"$work/display" 2>>"$work/said" &
+Xvfb -displayfd 3 -screen 0 1440x900x24 -nolisten tcp -noreset 3>"$work/display" 2>>"$work/output.log" &
 display=$!
 await "the display is there" test -s "$work/display"
 DISPLAY=:$(cat "$work/display")
 export DISPLAY
 
-person holdfast init --site LYO --name Lyon --person "Ada Lovelace" --starter --recovery-key key >/dev/null
+run_as_user holdfast init --site LYO --name Lyon --person "Ada Lovelace" --starter --recovery-key key >/dev/null
 # The window reuses the program's last listen address. Serving once on loopback keeps the test off the network.
-person holdfast serve --peers 127.0.0.1:0 --ready ready >>"$work/said" 2>&1 &
+run_as_user holdfast serve --peers 127.0.0.1:0 --ready ready >>"$work/output.log" 2>&1 &
 await "the site is started" test -s "$home/ready"
 stop_process "$(jq .pid "$home/ready")"
-person gio launch "$root/usr/share/applications/holdfast.desktop" >>"$work/said" 2>&1
+run_as_user gio launch "$root/usr/share/applications/holdfast.desktop" >>"$work/output.log" 2>&1
 await "the menu entry opens the window" find_window "My work"
 window_pid=$(xdotool getwindowpid "$(find_window "My work")")
 xdotool windowfocus --sync "$(find_window "My work")"
@@ -97,25 +97,25 @@ sleep 1
 xdotool type "Ada"
 sleep 2
 xdotool key Down Return ctrl+Return
-await "the ticket is logged" person holdfast show INC-LYO-00001
-person holdfast show INC-LYO-00001 | grep "Printer jams" >/dev/null || die "The ticket does not say what was typed."
+await "the ticket is logged" run_as_user holdfast show INC-LYO-00001
+run_as_user holdfast show INC-LYO-00001 | grep "Printer jams" >/dev/null || die "The ticket does not say what was typed."
 
-person holdfast new incident title="Scanner is silent" caller="Ada Lovelace" channel=phone >/dev/null
-await "the second ticket has its number" person holdfast show INC-LYO-00002
-person gio open holdfast://INC-LYO-00002 >>"$work/said" 2>&1
+run_as_user holdfast new incident title="Scanner is silent" caller="Ada Lovelace" channel=phone >/dev/null
+await "the second ticket has its number" run_as_user holdfast show INC-LYO-00002
+run_as_user gio open holdfast://INC-LYO-00002 >>"$work/output.log" 2>&1
 await "a link shows its ticket" find_window "Scanner is silent"
 
-person holdfast remove-data --yes --lose-changes >>"$work/said" 2>&1 || true
-grep -q "Quit it" "$work/said" || die "remove-data has to refuse while the window is open."
+run_as_user holdfast remove-data --yes --lose-changes >>"$work/output.log" 2>&1 || true
+grep -q "Quit it" "$work/output.log" || die "remove-data has to refuse while the window is open."
 stop_process "$window_pid"
 window_pid=
 
 cp "$root/usr/bin/holdfast" "$work/holdfast"
 dpkg_in_root --purge holdfast
 [ ! -e "$root/usr/bin/holdfast" ] && [ -d "$home/.config/Holdfast/store" ] || die "Removing the package has to take the program and leave the data."
-grep -q "holdfast remove-data" "$work/said" || die "Removing the package has to say how the data is removed."
+grep -q "holdfast remove-data" "$work/output.log" || die "Removing the package has to say how the data is removed."
 echo "removing the package leaves the data"
 
-person "$work/holdfast" remove-data --yes --lose-changes >>"$work/said" 2>&1
+run_as_user "$work/holdfast" remove-data --yes --lose-changes >>"$work/output.log" 2>&1
 [ -z "$(find "$home" -mindepth 1 -iname holdfast)" ] || die "remove-data has to take all of Holdfast's folders."
 echo "remove-data takes it"

@@ -10,47 +10,49 @@ import (
 	"syscall"
 )
 
-// ownEntry is what the runtime puts into its cache: the folders of versions, and of unpackings that were interrupted.
-var ownEntry = regexp.MustCompile(`^([0-9a-f]{16}|\.unpacking-\d+)$`)
+// cacheEntryName matches the folders that the runtime creates in its cache: unpacked versions, and leftovers of interrupted unpacking.
+var cacheEntryName = regexp.MustCompile(`^([0-9a-f]{16}|\.unpacking-\d+)$`)
 
-// cached gives the folder with the image's files, and keeps other versions from deleting it as long as this process lives.
-func cached(own *image) (string, error) {
+// ensureUnpacked returns the cache folder that holds the image's files, unpacking them if necessary. It locks the folder so that other
+// versions do not delete it while this process runs.
+func ensureUnpacked(img *image) (string, error) {
 	cache, err := openCache()
 	if err != nil {
 		return "", err
 	}
 	defer cache.Close()
-	// Of two that start at once, one unpacks and the other waits.
+	// If two instances start at once, one unpacks while the other waits.
 	if err := syscall.Flock(int(cache.Fd()), syscall.LOCK_EX); err != nil {
 		return "", fmt.Errorf("%s cannot be locked (%w); set XDG_CACHE_HOME to a folder on this computer's own disk", cache.Name(), err)
 	}
 	folder := filepath.Join(cache.Name(), fmt.Sprintf("%.16s", digest))
-	if digest == "" || !own.liesIn(folder) {
-		if err := renew(own, folder); err != nil {
+	if digest == "" || !img.isUnpackedIn(folder) {
+		if err := unpackAgain(img, folder); err != nil {
 			return "", err
 		}
 	}
 	return folder, markInUse(folder)
 }
 
-func renew(own *image, folder string) error {
-	if err := own.verify(); err != nil {
+// unpackAgain verifies the image, deletes unused versions and replaces folder with a freshly unpacked copy.
+func unpackAgain(img *image, folder string) error {
+	if err := img.verify(); err != nil {
 		return err
 	}
-	dropUnused(filepath.Dir(folder))
+	deleteUnusedVersions(filepath.Dir(folder))
 	if err := os.RemoveAll(folder); err != nil {
 		return fmt.Errorf("%s is incomplete and cannot be replaced (%w); delete it", folder, err)
 	}
-	return own.unpack(folder)
+	return img.unpack(folder)
 }
 
-// openCache refuses a folder into which somebody else could have put a program.
+// openCache opens the cache folder, creating it if necessary. It refuses a folder in which another user could have placed a program.
 func openCache() (*os.File, error) {
-	around, err := os.UserCacheDir()
+	parent, err := os.UserCacheDir()
 	if err != nil {
 		return nil, fmt.Errorf("there is no cache folder to unpack into (%w); set HOME or XDG_CACHE_HOME", err)
 	}
-	path := filepath.Join(around, "holdfast-appimage")
+	path := filepath.Join(parent, "holdfast-appimage")
 	if err := os.MkdirAll(path, 0o700); err != nil {
 		return nil, fmt.Errorf("its cache folder cannot be made (%w); set XDG_CACHE_HOME to a folder of your own", err)
 	}
@@ -59,34 +61,34 @@ func openCache() (*os.File, error) {
 	if err != nil {
 		return nil, refused
 	}
-	var about syscall.Stat_t
-	if syscall.Fstat(int(cache.Fd()), &about) != nil || int(about.Uid) != os.Geteuid() || about.Mode&0o022 != 0 {
+	var stat syscall.Stat_t
+	if syscall.Fstat(int(cache.Fd()), &stat) != nil || int(stat.Uid) != os.Geteuid() || stat.Mode&0o022 != 0 {
 		cache.Close()
 		return nil, refused
 	}
 	return cache, nil
 }
 
-// markInUse takes a shared lock that AppRun and the program inherit.
+// markInUse takes a shared lock on the folder, which AppRun and the program inherit.
 func markInUse(folder string) error {
-	const aboveTheShells = 10 // AppRun may use the descriptors up to 9
+	const minDescriptor = 10 // AppRun may use the descriptors up to 9
 	opened, err := os.Open(folder)
 	if err != nil {
 		return err
 	}
 	defer opened.Close()
-	inherited, _, failure := syscall.Syscall(syscall.SYS_FCNTL, opened.Fd(), syscall.F_DUPFD, aboveTheShells)
+	inherited, _, failure := syscall.Syscall(syscall.SYS_FCNTL, opened.Fd(), syscall.F_DUPFD, minDescriptor)
 	if failure != 0 {
 		return failure
 	}
 	return syscall.Flock(int(inherited), syscall.LOCK_SH)
 }
 
-// dropUnused deletes the versions that nothing runs from. One that stays only takes room, so failures do not count.
-func dropUnused(cache string) {
+// deleteUnusedVersions deletes the unpacked versions that no process has locked. Errors are ignored, because a leftover only wastes space.
+func deleteUnusedVersions(cache string) {
 	entries, _ := os.ReadDir(cache)
 	for _, entry := range entries {
-		if !entry.IsDir() || !ownEntry.MatchString(entry.Name()) {
+		if !entry.IsDir() || !cacheEntryName.MatchString(entry.Name()) {
 			continue
 		}
 		folder, err := os.Open(filepath.Join(cache, entry.Name()))

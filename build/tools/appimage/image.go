@@ -25,29 +25,30 @@ type image struct {
 }
 
 func openImage(path string) (*image, error) {
-	whole, err := os.Open(path)
+	executable, err := os.Open(path)
 	if err != nil {
 		return nil, fmt.Errorf("it cannot read itself (%w); allow reading the file, and see that /proc is mounted", err)
 	}
-	info, err := whole.Stat()
+	info, err := executable.Stat()
 	if err != nil {
 		return nil, err
 	}
-	offset, err := endOfELF(whole)
+	offset, err := endOfELF(executable)
 	if err != nil {
 		return nil, errDamaged
 	}
-	return &image{file: whole, offset: offset, size: info.Size() - offset}, nil
+	return &image{file: executable, offset: offset, size: info.Size() - offset}, nil
 }
 
-// endOfELF gives the end of the sections or of their table, whichever is later: other tools for AppImages look for the image there too.
-func endOfELF(whole io.ReaderAt) (int64, error) {
-	program, err := elf.NewFile(whole)
+// endOfELF returns the offset at which the ELF sections or the section table end, whichever is later. Other AppImage tools expect the image
+// at the same offset.
+func endOfELF(executable io.ReaderAt) (int64, error) {
+	program, err := elf.NewFile(executable)
 	if err != nil {
 		return 0, err
 	}
 	var header elf.Header64
-	if err := binary.Read(io.NewSectionReader(whole, 0, int64(binary.Size(header))), program.ByteOrder, &header); err != nil {
+	if err := binary.Read(io.NewSectionReader(executable, 0, int64(binary.Size(header))), program.ByteOrder, &header); err != nil {
 		return 0, err
 	}
 	end := header.Shoff + uint64(header.Shentsize)*uint64(header.Shnum)
@@ -59,7 +60,7 @@ func endOfELF(whole io.ReaderAt) (int64, error) {
 	return int64(end), nil
 }
 
-// verify goes before unpacking: squashfs has no checksums of its own.
+// verify compares the image with its SHA-256 digest. Call it before unpacking, because squashfs has no checksums.
 func (i *image) verify() error {
 	sum := sha256.New()
 	if _, err := io.Copy(sum, io.NewSectionReader(i.file, i.offset, i.size)); err != nil || hex.EncodeToString(sum.Sum(nil)) != digest {

@@ -1,7 +1,7 @@
 //go:build linux
 
-// Command appimage is the runtime at the start of Holdfast's AppImage. It unpacks the squashfs image that follows it into the person's cache folder, once, and
-// becomes its AppRun. It needs neither FUSE nor a C library. build/linux/packages.sh puts the file together.
+// Command appimage is the runtime at the start of Holdfast's AppImage. It unpacks the appended squashfs image into the user's cache folder,
+// once, and executes the image's AppRun. It needs neither FUSE nor a C library. The AppImage is assembled by build/package.sh.
 package main
 
 import (
@@ -12,7 +12,8 @@ import (
 	"syscall"
 )
 
-// digest is the SHA-256 of the squashfs image in hexadecimal, set with -ldflags "-X main.digest=…", so that a start need not read the image to know its folder.
+// digest is the hexadecimal SHA-256 of the squashfs image. It is set with -ldflags "-X main.digest=…", so that the runtime can find its
+// cache folder without reading the whole image.
 var digest string
 
 const extractedFolder = "squashfs-root"
@@ -32,47 +33,48 @@ func main() {
 }
 
 func run(args []string) error {
-	own, err := openImage("/proc/self/exe")
+	img, err := openImage("/proc/self/exe")
 	if err != nil {
 		return err
 	}
 	if len(args) == 0 || !strings.HasPrefix(args[0], "--appimage-") {
-		return start(own, args)
+		return execAppRun(img, args)
 	}
 	switch {
 	case args[0] == "--appimage-extract-and-run":
-		return start(own, args[1:])
+		return execAppRun(img, args[1:])
 	case len(args) > 1:
 		return fmt.Errorf("nothing can follow %s; see --appimage-help", args[0])
 	case args[0] == "--appimage-offset":
-		fmt.Println(own.offset)
+		fmt.Println(img.offset)
 	case args[0] == "--appimage-help":
 		fmt.Print(help)
 	case args[0] == "--appimage-extract":
-		return extract(own)
+		return extract(img)
 	default:
 		return fmt.Errorf("it does not know %s; see --appimage-help", args[0])
 	}
 	return nil
 }
 
-func extract(own *image) error {
+func extract(img *image) error {
 	if _, err := os.Lstat(extractedFolder); err == nil {
 		return fmt.Errorf("%s is here already; delete it, or go to another folder", extractedFolder)
 	}
-	if err := own.verify(); err != nil {
+	if err := img.verify(); err != nil {
 		return err
 	}
-	if err := own.unpack(extractedFolder); err != nil {
+	if err := img.unpack(extractedFolder); err != nil {
 		return err
 	}
 	fmt.Println(extractedFolder)
 	return nil
 }
 
-// start returns only where it fails. The variables are those that the AppImage specification promises to the program.
-func start(own *image, args []string) error {
-	folder, err := cached(own)
+// execAppRun replaces this process with the image's AppRun, and returns only on failure. It sets the environment variables that the
+// AppImage specification defines.
+func execAppRun(img *image, args []string) error {
+	folder, err := ensureUnpacked(img)
 	if err != nil {
 		return err
 	}
@@ -80,7 +82,7 @@ func start(own *image, args []string) error {
 	if err != nil {
 		return err
 	}
-	working, _ := os.Getwd() // a folder that was deleted meanwhile has no name, and Holdfast needs none
+	working, _ := os.Getwd() // fails if the directory was deleted; Holdfast does not need it
 	for name, value := range map[string]string{"APPIMAGE": file, "APPDIR": folder, "ARGV0": os.Args[0], "OWD": working} {
 		if err := os.Setenv(name, value); err != nil {
 			return err

@@ -11,18 +11,19 @@ import (
 	"path/filepath"
 )
 
-// unpackingPattern names a folder that is not whole yet.
-const unpackingPattern = ".unpacking-*"
+// tempDirPattern names a folder that is still being unpacked.
+const tempDirPattern = ".unpacking-*"
 
-// unpack gives the folder its name by one rename, when all is on the disk: a crash leaves a whole one or none.
+// unpack writes the image's files to a temporary folder and renames it once they are synced, so a crash leaves either a complete folder or
+// none.
 func (i *image) unpack(folder string) error {
-	beside, err := os.MkdirTemp(filepath.Dir(folder), unpackingPattern)
+	tempDir, err := os.MkdirTemp(filepath.Dir(folder), tempDirPattern)
 	if err == nil {
-		defer os.RemoveAll(beside)
-		err = i.writeInto(beside)
+		defer os.RemoveAll(tempDir)
+		err = i.writeInto(tempDir)
 	}
 	if err == nil {
-		err = os.Rename(beside, folder)
+		err = os.Rename(tempDir, folder)
 	}
 	if err != nil {
 		return fmt.Errorf("it cannot be unpacked into %s (%w); see that you may write there and that the disk has room", folder, err)
@@ -30,7 +31,7 @@ func (i *image) unpack(folder string) error {
 	return nil
 }
 
-// writeInto writes through an os.Root, so no name and no link leads out of the folder.
+// writeInto writes the image's files through an os.Root, so that no path or symbolic link can escape the folder.
 func (i *image) writeInto(folder string) error {
 	files, err := i.files()
 	if err != nil {
@@ -72,8 +73,8 @@ func writeFile(root *os.Root, files fs.FS, name string, entry fs.DirEntry) error
 	return errors.Join(err, to.Sync(), to.Close())
 }
 
-// liesIn reports whether a folder still has every file at its size. Programs that clean caches take single files.
-func (i *image) liesIn(folder string) bool {
+// isUnpackedIn reports whether the folder still has every file of the image, with the right size. Cache cleaners may delete single files.
+func (i *image) isUnpackedIn(folder string) bool {
 	files, err := i.files()
 	if err != nil {
 		return false

@@ -1,4 +1,4 @@
-// Package claims holds the documentation against the code.
+// Package claims checks that the tests cited in the documentation exist.
 package claims
 
 import (
@@ -10,10 +10,10 @@ import (
 	"testing"
 )
 
-// named is a test as the documentation names it: its folder, its function and, after a slash, the part of it that is meant.
-var named = regexp.MustCompile("`((?:app|backend|sync)/[a-z/]+) ((?:Test|Fuzz|Benchmark)[A-Za-z0-9_]+)(?:/([^`]+))?`")
+// testReference matches a test cited in the documentation: its folder, its function and, after a slash, an optional subtest.
+var testReference = regexp.MustCompile("`((?:app|backend|sync)/[a-z/]+) ((?:Test|Fuzz|Benchmark)[A-Za-z0-9_]+)(?:/([^`]+))?`")
 
-// TestEveryNamedTestExists fails when a page under build/docs refers to a test that is gone: the claim beside it would be unproven.
+// TestEveryNamedTestExists fails if a page in build/docs cites a test that does not exist, which would leave its claim unproven.
 func TestEveryNamedTestExists(t *testing.T) {
 	top := filepath.Join("..", "..", "..")
 	pages, err := filepath.Glob(filepath.Join(top, "build", "docs", "*.md"))
@@ -26,10 +26,10 @@ func TestEveryNamedTestExists(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, m := range named.FindAllStringSubmatch(string(text), -1) {
+		for _, m := range testReference.FindAllStringSubmatch(string(text), -1) {
 			found++
 			folder := filepath.Join(top, filepath.FromSlash(m[1]))
-			if !written(t, folder, "\nfunc "+m[2]+"(") || m[3] != "" && !written(t, folder, strconv.Quote(m[3])) {
+			if !testFilesContain(t, folder, "\nfunc "+m[2]+"(") || m[3] != "" && !testFilesContain(t, folder, strconv.Quote(m[3])) {
 				t.Errorf("%s names %s in %s, which is not there", filepath.Base(page), m[0], m[1])
 			}
 		}
@@ -39,8 +39,8 @@ func TestEveryNamedTestExists(t *testing.T) {
 	}
 }
 
-// written reports whether a text stands in one of a folder's tests.
-func written(t *testing.T, folder, wanted string) bool {
+// testFilesContain reports whether any test file in a folder contains the text.
+func testFilesContain(t *testing.T, folder, wanted string) bool {
 	t.Helper()
 	files, err := filepath.Glob(filepath.Join(folder, "*_test.go"))
 	if err != nil {

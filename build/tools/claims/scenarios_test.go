@@ -8,14 +8,14 @@ import (
 	"testing"
 )
 
-// scenarioCount is how many scenarios the program is held to.
+// scenarioCount is the number of acceptance scenarios in build/docs/scenarios.md.
 const scenarioCount = 35
 
-// scenarioRow is a row of the table: the scenario's number, what must hold, and where that is shown.
+// scenarioRow matches a row of the table: the scenario's number, its requirement and the tests that cover it.
 var scenarioRow = regexp.MustCompile(`(?m)^\| (\d+) \| ([^|]+) \| ([^|]+) \|$`)
 
-// TestEveryScenarioHasItsTests fails when a scenario is missing from the page, stands there twice, or names no test. That the tests exist is
-// TestEveryNamedTestExists.
+// TestEveryScenarioHasItsTests fails if a scenario is missing from the page, appears twice or cites no test. TestEveryNamedTestExists
+// checks that the cited tests exist.
 func TestEveryScenarioHasItsTests(t *testing.T) {
 	page, err := os.ReadFile(filepath.Join("..", "..", "docs", "scenarios.md"))
 	if err != nil {
@@ -28,7 +28,7 @@ func TestEveryScenarioHasItsTests(t *testing.T) {
 			t.Fatal(err)
 		}
 		rows[number]++
-		if !named.MatchString(row[3]) {
+		if !testReference.MatchString(row[3]) {
 			t.Errorf("scenario %d names no test", number)
 		}
 	}

@@ -10,8 +10,8 @@ import (
 	"testing"
 )
 
-func TestEveryImageInTheIconReads(t *testing.T) {
-	raw, err := icoBytes(icoSizes)
+func TestEveryImageInTheICODecodes(t *testing.T) {
+	raw, err := encodeICO(icoSizes)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -28,8 +28,8 @@ func TestEveryImageInTheIconReads(t *testing.T) {
 	}
 }
 
-func TestMarkHasItsColoursWhereTheyBelong(t *testing.T) {
-	img := draw(512)
+func TestLogoHasTheExpectedColours(t *testing.T) {
+	img := renderLogo(512)
 	for _, c := range []struct {
 		name string
 		x, y int
@@ -48,10 +48,12 @@ func TestMarkHasItsColoursWhereTheyBelong(t *testing.T) {
 
 func TestCommittedIconsAreWhatTheToolDraws(t *testing.T) {
 	root := t.TempDir()
-	if err := writeAll(root); err != nil {
+	if err := writeIcons(root); err != nil {
 		t.Fatal(err)
 	}
-	for _, path := range []string{"build/appicon.svg", "build/appicon.png", "build/windows/icon.ico", "app/desktop/icon.png", "build/linux/holdfast.svg"} {
+	for _, path := range []string{
+		"build/appicon.svg", "build/appicon.png", "build/windows/icon.ico", "app/desktop/icon.png", "build/linux/holdfast.svg",
+	} {
 		want, err := os.ReadFile(filepath.Join(root, path))
 		if err != nil {
 			t.Fatal(err)

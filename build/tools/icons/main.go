@@ -1,5 +1,5 @@
-// Command icons draws Holdfast's mark, a rope turned round a bollard, and writes it in every form that the packages
-// need: SVG, PNG in several sizes, and the icons of Windows and macOS.
+// Command icons draws Holdfast's logo, a rope around a bollard, and writes it in every format that the packages need: SVG, PNG in several
+// sizes, ICO for Windows and ICNS for macOS.
 //
 //	go run ./icons -root ../..
 package main
@@ -18,7 +18,7 @@ import (
 func main() {
 	root := flag.String("root", "../..", "folder of the repository")
 	flag.Parse()
-	if err := writeAll(*root); err != nil {
+	if err := writeIcons(*root); err != nil {
 		fmt.Fprintln(os.Stderr, "icons:", err)
 		os.Exit(1)
 	}
@@ -27,50 +27,50 @@ func main() {
 // icoSizes are the sizes that Windows shows, in pixels.
 var icoSizes = []int{16, 24, 32, 48, 64, 128, 256}
 
-func writeAll(root string) error {
-	app, err := pngBytes(512)
+func writeIcons(root string) error {
+	app, err := encodePNG(512)
 	if err != nil {
 		return err
 	}
-	window, err := pngBytes(128)
+	window, err := encodePNG(128)
 	if err != nil {
 		return err
 	}
-	ico, err := icoBytes(icoSizes)
+	ico, err := encodeICO(icoSizes)
 	if err != nil {
 		return err
 	}
 	for path, content := range map[string][]byte{
-		"build/appicon.svg":          svgBytes(),
+		"build/appicon.svg":          encodeSVG(),
 		"build/appicon.png":          app,
 		"build/windows/icon.ico":     ico,
-		"build/darwin/iconfile.icns": icnsBytes(app),
+		"build/darwin/iconfile.icns": encodeICNS(app),
 		"app/desktop/icon.png":       window,
-		"build/linux/holdfast.svg":   svgBytes(),
+		"build/linux/holdfast.svg":   encodeSVG(),
 	} {
-		if err := put(filepath.Join(root, path), content); err != nil {
+		if err := writeFile(filepath.Join(root, path), content); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func put(path string, content []byte) error {
+func writeFile(path string, content []byte) error {
 	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
 		return err
 	}
 	return os.WriteFile(path, content, 0o644)
 }
 
-func pngBytes(size int) ([]byte, error) {
+func encodePNG(size int) ([]byte, error) {
 	var out bytes.Buffer
 	encoder := png.Encoder{CompressionLevel: png.BestCompression}
-	err := encoder.Encode(&out, draw(size))
+	err := encoder.Encode(&out, renderLogo(size))
 	return out.Bytes(), err
 }
 
-// icoBytes packs PNG images into the ICO container, which Windows reads since Vista.
-func icoBytes(sizes []int) ([]byte, error) {
+// encodeICO returns an ICO file with one PNG image per size. Windows has supported PNG entries since Vista.
+func encodeICO(sizes []int) ([]byte, error) {
 	var head, body bytes.Buffer
 	put16 := func(v int) { head.Write(binary.LittleEndian.AppendUint16(nil, uint16(v))) }
 	put32 := func(v int) { head.Write(binary.LittleEndian.AppendUint32(nil, uint32(v))) }
@@ -79,7 +79,7 @@ func icoBytes(sizes []int) ([]byte, error) {
 	put16(len(sizes))
 	start := 6 + 16*len(sizes)
 	for _, size := range sizes {
-		raw, err := pngBytes(size)
+		raw, err := encodePNG(size)
 		if err != nil {
 			return nil, err
 		}
@@ -93,19 +93,19 @@ func icoBytes(sizes []int) ([]byte, error) {
 	return append(head.Bytes(), body.Bytes()...), nil
 }
 
-func draw(size int) image.Image {
+func renderLogo(size int) image.Image {
 	img := image.NewNRGBA(image.Rect(0, 0, size, size))
-	scale := canvas / float64(size)
+	scale := canvasSize / float64(size)
 	for y := range size {
 		for x := range size {
-			img.SetNRGBA(x, y, pixel(float64(x)*scale, float64(y)*scale, scale))
+			img.SetNRGBA(x, y, pixelColour(float64(x)*scale, float64(y)*scale, scale))
 		}
 	}
 	return img
 }
 
-// icnsBytes wraps a PNG of 512 pixels as the only entry of an icon for macOS. Each length counts its own head of 8 bytes.
-func icnsBytes(picture []byte) []byte {
+// encodeICNS returns a macOS icon whose only entry is the given 512-pixel PNG. Each length field includes its own 8-byte header.
+func encodeICNS(picture []byte) []byte {
 	icon := binary.BigEndian.AppendUint32([]byte("icns"), uint32(16+len(picture)))
 	icon = binary.BigEndian.AppendUint32(append(icon, "ic09"...), uint32(8+len(picture)))
 	return append(icon, picture...)

@@ -6,74 +6,76 @@ import (
 	"strings"
 )
 
-// specifier finds what a TypeScript file imports: static, re-exported and dynamic.
-var specifier = regexp.MustCompile(`(?:\bfrom\s*|\bimport\s*\(?\s*)["']([^"']+)["']`)
+// importSpecifier matches the module specifiers in a TypeScript file: static imports, re-exports and dynamic imports.
+var importSpecifier = regexp.MustCompile(`(?:\bfrom\s*|\bimport\s*\(?\s*)["']([^"']+)["']`)
 
-// windowDoor finds code that speaks to the native window.
-var windowDoor = regexp.MustCompile(`\bwindow\s*(?:as[^)]*\))?\.\s*(?:go|runtime)\b|wailsjs`)
+// nativeWindowAccess matches code that calls the Wails bindings directly.
+var nativeWindowAccess = regexp.MustCompile(`\bwindow\s*(?:as[^)]*\))?\.\s*(?:go|runtime)\b|wailsjs`)
 
 const (
-	sources  = "frontend/src/"
-	features = "frontend/src/features/"
-	bridge   = "frontend/src/bridge/"
+	sourceDir   = "frontend/src/"
+	featuresDir = "frontend/src/features/"
+	bridgeDir   = "frontend/src/bridge/"
 )
 
-// layers are the folders of the interface that may not import the ones named, with the reason.
-var layers = []struct{ from, not, reason string }{
-	{"frontend/src/ui/", features, "parts of the visual language know no feature"},
-	{"frontend/src/lib/", features, "plain functions know no feature"},
-	{"frontend/src/bridge/", features, "the way to Go knows no feature"},
-	{"frontend/src/state/", features, "shared state knows no feature"},
-	{features, "frontend/src/app/", "the frame composes features, not the other way round"},
+// frontendLayerRules forbid files in the folder from to import files in the folder forbidden.
+var frontendLayerRules = []struct{ from, forbidden, reason string }{
+	{"frontend/src/ui/", featuresDir, "shared UI components must not depend on a feature"},
+	{"frontend/src/lib/", featuresDir, "library functions must not depend on a feature"},
+	{"frontend/src/bridge/", featuresDir, "the bridge to Go must not depend on a feature"},
+	{"frontend/src/state/", featuresDir, "shared state must not depend on a feature"},
+	{featuresDir, "frontend/src/app/", "the app shell composes features, not the other way round"},
 }
 
-// checkFrontend gives what is wrong with the imports of one file of the interface.
+// checkFrontend returns the forbidden imports and direct Wails calls in one frontend source file.
 func checkFrontend(file string, source []byte) (found []finding) {
-	if !strings.HasPrefix(file, sources) || !isScript(file) {
+	if !strings.HasPrefix(file, sourceDir) || !isScript(file) {
 		return nil
 	}
 	for i, line := range strings.Split(string(source), "\n") {
-		for _, match := range specifier.FindAllStringSubmatch(line, -1) {
-			if reason := crosses(file, resolve(file, match[1])); reason != "" {
+		for _, match := range importSpecifier.FindAllStringSubmatch(line, -1) {
+			if reason := forbiddenImportReason(file, resolveSpecifier(file, match[1])); reason != "" {
 				found = append(found, finding{file, i + 1, "may not import " + match[1] + ": " + reason})
 			}
 		}
-		if !strings.HasPrefix(file, bridge) && windowDoor.MatchString(line) {
-			found = append(found, finding{file, i + 1, "speaks to the window itself: only src/bridge does, so that the interface runs in a browser too"})
+		if !strings.HasPrefix(file, bridgeDir) && nativeWindowAccess.MatchString(line) {
+			found = append(found, finding{file, i + 1,
+				"calls the native window directly: only src/bridge may, so that the frontend also runs in a browser"})
 		}
 	}
 	return found
 }
 
-// resolve gives the path below the repository that a specifier names, or nothing for a package.
-func resolve(file, specifier string) string {
+// resolveSpecifier returns the repository path that an import specifier refers to, or "" for an npm package.
+func resolveSpecifier(file, specifier string) string {
 	switch {
 	case strings.HasPrefix(specifier, "."):
 		return path.Join(path.Dir(file), specifier)
 	case strings.HasPrefix(specifier, "@/"), strings.HasPrefix(specifier, "~/"):
-		return sources + specifier[2:]
+		return sourceDir + specifier[2:]
 	case strings.HasPrefix(specifier, "src/"):
 		return "frontend/" + specifier
 	}
 	return ""
 }
 
-func crosses(file, target string) string {
+// forbiddenImportReason returns why file must not import target, or "" if it may.
+func forbiddenImportReason(file, target string) string {
 	if from, to := featureOf(file), featureOf(target); from != "" && to != "" && from != to {
 		return "features never import features; src/app composes them"
 	}
-	for _, layer := range layers {
-		if strings.HasPrefix(file, layer.from) && strings.HasPrefix(target+"/", layer.not) {
+	for _, layer := range frontendLayerRules {
+		if strings.HasPrefix(file, layer.from) && strings.HasPrefix(target+"/", layer.forbidden) {
 			return layer.reason
 		}
 	}
 	return ""
 }
 
-// featureOf names the feature folder that a path lies in. A file directly in features/ is the list of features.
+// featureOf returns the name of the feature folder that contains a path, or "". A file directly in features/ belongs to no feature.
 func featureOf(file string) string {
-	below, is := strings.CutPrefix(file, features)
-	if !is {
+	below, ok := strings.CutPrefix(file, featuresDir)
+	if !ok {
 		return ""
 	}
 	name, _, inFolder := strings.Cut(below, "/")

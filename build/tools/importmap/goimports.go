@@ -10,10 +10,10 @@ import (
 	"strings"
 )
 
-// finding is one broken rule.
+// finding is one violation of a rule.
 type finding struct {
 	path    string
-	line    int // 0: the file as a whole
+	line    int // 0 if the finding concerns the whole file
 	message string
 }
 
@@ -24,8 +24,8 @@ func (f finding) String() string {
 	return fmt.Sprintf("%s:%d: %s", f.path, f.line, f.message)
 }
 
-// covers reports whether a pattern of a rule matches a package.
-func covers(pattern, pkg string) bool {
+// matchesPackage reports whether a rule's pattern matches a package.
+func matchesPackage(pattern, pkg string) bool {
 	if pattern == "..." {
 		return true
 	}
@@ -38,9 +38,9 @@ func covers(pattern, pkg string) bool {
 	return matched
 }
 
-func anyCovers(patterns []string, pkg string) bool {
+func matchesAny(patterns []string, pkg string) bool {
 	for _, pattern := range patterns {
-		if covers(pattern, pkg) {
+		if matchesPackage(pattern, pkg) {
 			return true
 		}
 	}
@@ -48,24 +48,25 @@ func anyCovers(patterns []string, pkg string) bool {
 }
 
 func (r rule) forbids(from, to string, inTest bool) bool {
-	if inTest && !r.tests {
+	if inTest && !r.includeTests {
 		return false
 	}
-	return anyCovers(r.who, from) && !anyCovers(r.unless, from) && anyCovers(r.not, to) && !anyCovers(r.but, to)
+	return matchesAny(r.importers, from) && !matchesAny(r.exceptImporters, from) &&
+		matchesAny(r.forbidden, to) && !matchesAny(r.allowed, to)
 }
 
-// local writes an import path of the module as "./…", and the module itself as ".".
-func local(module, importPath string) string {
+// relativeImportPath returns an import path inside the module as "./…", and the module itself as ".". Other paths are unchanged.
+func relativeImportPath(module, importPath string) string {
 	if importPath == module {
 		return "."
 	}
-	if below, is := strings.CutPrefix(importPath, module+"/"); is {
+	if below, ok := strings.CutPrefix(importPath, module+"/"); ok {
 		return "./" + below
 	}
 	return importPath
 }
 
-// packageOf names the package that a file belongs to, as a rule does.
+// packageOf returns the package of a file, in the notation of the rules.
 func packageOf(file string) string {
 	dir := path.Dir(file)
 	if dir == "." {
@@ -74,7 +75,7 @@ func packageOf(file string) string {
 	return "./" + dir
 }
 
-// checkGo gives what is wrong with one Go file.
+// checkGo returns the findings for one Go file. In generated files, only imports, package name and location are checked.
 func checkGo(module, file string, source []byte) []finding {
 	fset := token.NewFileSet()
 	tree, err := parser.ParseFile(fset, file, source, parser.ParseComments|parser.SkipObjectResolution)
@@ -84,7 +85,7 @@ func checkGo(module, file string, source []byte) []finding {
 	inTest := strings.HasSuffix(file, "_test.go")
 	pkg := packageOf(file)
 	found := checkImports(module, file, pkg, inTest, tree, fset)
-	found = append(found, checkPlace(file, tree)...)
+	found = append(found, checkPackageNameAndLocation(file, tree)...)
 	if ast.IsGenerated(tree) {
 		return found
 	}
@@ -99,7 +100,7 @@ func checkImports(module, file, pkg string, inTest bool, tree *ast.File, fset *t
 			continue // the parser has accepted it as a string literal
 		}
 		for _, r := range importRules {
-			if r.forbids(pkg, local(module, imported), inTest) {
+			if r.forbids(pkg, relativeImportPath(module, imported), inTest) {
 				found = append(found, finding{file, fset.Position(spec.Pos()).Line,
 					fmt.Sprintf("%s may not import %s: %s", strings.TrimPrefix(pkg, "./"), imported, r.reason)})
 			}
@@ -108,13 +109,13 @@ func checkImports(module, file, pkg string, inTest bool, tree *ast.File, fset *t
 	return found
 }
 
-func checkPlace(file string, tree *ast.File) (found []finding) {
-	for _, folder := range emptyOfGo {
+func checkPackageNameAndLocation(file string, tree *ast.File) (found []finding) {
+	for _, folder := range foldersWithoutGoFiles {
 		if path.Dir(file) == folder {
-			found = append(found, finding{file, 0, "no Go file stands directly in " + folder + "/: put it into the package that it belongs to"})
+			found = append(found, finding{file, 0, "Go files are not allowed directly in " + folder + "/: move this one into a package"})
 		}
 	}
-	if name := strings.TrimSuffix(tree.Name.Name, "_test"); bannedNames[name] {
+	if name := strings.TrimSuffix(tree.Name.Name, "_test"); bannedPackageNames[name] {
 		found = append(found, finding{file, 0, "package " + name + " says nothing about what is inside: name it after what it provides"})
 	}
 	return found
@@ -123,28 +124,29 @@ func checkPlace(file string, tree *ast.File) (found []finding) {
 func checkDeclarations(file, pkg string, inTest bool, tree *ast.File, fset *token.FileSet) (found []finding) {
 	line := func(n token.Pos) int { return fset.Position(n).Line }
 	for _, declaration := range tree.Decls {
-		f, is := declaration.(*ast.FuncDecl)
-		if !is {
+		f, ok := declaration.(*ast.FuncDecl)
+		if !ok {
 			continue
 		}
 		if f.Recv == nil && f.Name.Name == "init" {
-			found = append(found, finding{file, line(f.Pos()), "init works behind the reader's back: call it from where it is needed"})
+			found = append(found, finding{file, line(f.Pos()),
+				"init functions hide side effects: use an ordinary function and call it explicitly"})
 		}
 	}
-	if !inTest && anyCovers(pure, pkg) && !anyCovers(areaAdapters, pkg) {
+	if !inTest && matchesAny(purePackages, pkg) && !matchesAny(areaAdapters, pkg) {
 		found = append(found, checkClock(file, tree, fset)...)
 	}
 	return found
 }
 
-// checkClock finds the clock in packages that may not read it.
+// checkClock reports every use of the clock functions of package time. It is applied to pure packages.
 func checkClock(file string, tree *ast.File, fset *token.FileSet) (found []finding) {
 	ast.Inspect(tree, func(n ast.Node) bool {
-		selector, is := n.(*ast.SelectorExpr)
-		if !is {
+		selector, ok := n.(*ast.SelectorExpr)
+		if !ok {
 			return true
 		}
-		if name, is := selector.X.(*ast.Ident); is && name.Name == "time" && clockCalls[selector.Sel.Name] {
+		if name, ok := selector.X.(*ast.Ident); ok && name.Name == "time" && clockCalls[selector.Sel.Name] {
 			found = append(found, finding{file, fset.Position(selector.Pos()).Line,
 				"time." + selector.Sel.Name + " in a pure package: take the time as an argument, so that every replica computes the same"})
 		}

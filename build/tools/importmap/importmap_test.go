@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-func importing(pkg string, imports ...string) string {
+func sourceImporting(pkg string, imports ...string) string {
 	var out strings.Builder
 	fmt.Fprintf(&out, "package %s\n", pkg)
 	for _, path := range imports {
@@ -18,7 +18,7 @@ func importing(pkg string, imports ...string) string {
 	return out.String()
 }
 
-// Imports that break one rule each: importer, imported.
+// forbiddenImports are examples that each break one rule: the importing file and the imported package.
 var forbiddenImports = []struct{ file, imported string }{
 	{"backend/desk/desk.go", "holdfast/app/api"},
 	{"backend/desk/desk_test.go", "holdfast/sync/node"},
@@ -71,7 +71,7 @@ var forbiddenImports = []struct{ file, imported string }{
 func TestForbiddenImportsAreFound(t *testing.T) {
 	hit := map[string]bool{}
 	for _, c := range forbiddenImports {
-		found := check("holdfast", c.file, []byte(importing("p", c.imported)))
+		found := checkFile("holdfast", c.file, []byte(sourceImporting("p", c.imported)))
 		if len(found) == 0 {
 			t.Errorf("%s imports %s and nobody noticed", c.file, c.imported)
 		}
@@ -87,7 +87,7 @@ func TestForbiddenImportsAreFound(t *testing.T) {
 	}
 }
 
-func TestAllowedImportsAreLeftAlone(t *testing.T) {
+func TestAllowedImportsAreAccepted(t *testing.T) {
 	for _, c := range []struct{ file, imported string }{
 		{"backend/engine/store/badger.go", "github.com/dgraph-io/badger/v4"},
 		{"backend/engine/config/repo.go", "github.com/go-git/go-git/v5/plumbing"},
@@ -115,33 +115,35 @@ func TestAllowedImportsAreLeftAlone(t *testing.T) {
 		{"backend/itsm/newarea/module/area_test.go", "holdfast/app/apptest"},
 		{"backend/itsm/areas.go", "holdfast/backend/itsm/newarea/module"},
 	} {
-		if found := check("holdfast", c.file, []byte(importing("p", c.imported))); len(found) != 0 {
+		if found := checkFile("holdfast", c.file, []byte(sourceImporting("p", c.imported))); len(found) != 0 {
 			t.Errorf("%s may import %s, but: %v", c.file, c.imported, found)
 		}
 	}
 }
 
-func TestShape(t *testing.T) {
+func TestFileRules(t *testing.T) {
 	cases := []struct{ name, file, source, want string }{
-		{"init", "app/api/a.go", "package api\n\nfunc init() {}\n", "init works"},
+		{"init", "app/api/a.go", "package api\n\nfunc init() {}\n", "init functions"},
 		{"method called init", "app/api/a.go", "package api\n\ntype t int\n\nfunc (t) init() {}\n", ""},
-		{"go file in app", "app/a.go", "package app\n", "stands directly"},
-		{"go file in sync", "sync/a.go", "package sync\n", "stands directly"},
-		{"go file in backend", "backend/a_test.go", "package backend_test\n", "stands directly"},
+		{"go file in app", "app/a.go", "package app\n", "not allowed directly"},
+		{"go file in sync", "sync/a.go", "package sync\n", "not allowed directly"},
+		{"go file in backend", "backend/a_test.go", "package backend_test\n", "not allowed directly"},
 		{"empty name", "backend/util/a.go", "package util\n", "says nothing"},
 		{"empty name in a test", "backend/x/a_test.go", "package helpers_test\n", "says nothing"},
 		{"clock in a pure package", "backend/itsm/ticket/a.go", "package ticket\n\nimport \"time\"\n\nvar now = time.Now\n", "time.Now"},
-		{"clock in a pure package's test", "backend/itsm/ticket/a_test.go", "package ticket\n\nimport \"time\"\n\nvar now = time.Now\n", ""},
+		{"clock in a pure package's test", "backend/itsm/ticket/a_test.go",
+			"package ticket\n\nimport \"time\"\n\nvar now = time.Now\n", ""},
 		{"time without a clock", "backend/itsm/ticket/a.go", "package ticket\n\nimport \"time\"\n\nconst d = time.Second\n", ""},
 		{"long line", "app/api/a.go", "package api\n\nvar a = 1" + strings.Repeat(" + 1", 40) + "\n", "columns"},
 		{"long message", "app/api/a.go", "package api\n\nvar a = \"" + strings.Repeat("word ", 40) + "\"\n", ""},
 		{"does not parse", "backend/itsm/ticket/a.go", "package", "cannot be parsed"},
-		{"promise", "frontend/src/app/a.ts", "// TO" + "DO: later\n", "a promise"},
-		{"promise in prose", "build/docs/a.md", "a TO" + "DO list\n", ""},
+		{"unfinished work", "frontend/src/app/a.ts", "// TO" + "DO: later\n", "unfinished work"},
+		{"unfinished work in prose", "build/docs/a.md", "a TO" + "DO list\n", ""},
 		{"skipped test", "backend/desk/a_test.go", "package desk\n\nfunc f() { t.Sk" + "ip(\"later\") }\n", "does not run"},
 		{"focused test", "frontend/src/app/a.test.ts", "it.on" + "ly('x', () => {})\n", "does not run"},
 		{"silenced linter", "frontend/src/app/a.ts", "// eslint-dis" + "able-next-line\n", "silenced"},
-		{"silenced linter with a reason", "frontend/src/app/a.ts", "// The links inside are what is clicked.\n// eslint-dis" + "able-next-line\n", ""},
+		{"silenced linter with a reason", "frontend/src/app/a.ts",
+			"// The links inside are what is clicked.\n// eslint-dis" + "able-next-line\n", ""},
 		{
 			"silenced linter with a reason between elements",
 			"frontend/src/app/a.tsx",
@@ -149,18 +151,18 @@ func TestShape(t *testing.T) {
 			"",
 		},
 		{"silenced linter after code", "frontend/src/app/a.ts", "const a = b + c + d;\n// eslint-dis" + "able-next-line\n", "silenced"},
-		{"machine path", "build/run.sh", "cd /ro" + "ot/x\n", "one machine"},
-		{"machine path of Windows", "backend/desk/a.go", "package desk\n\nconst p = `C:\\Us" + "ers\\ana`\n", "one machine"},
+		{"machine path", "build/run.sh", "cd /ro" + "ot/x\n", "machine-specific"},
+		{"machine path of Windows", "backend/desk/a.go", "package desk\n\nconst p = `C:\\Us" + "ers\\ana`\n", "machine-specific"},
 		{"registry", "frontend/.npmrc", "registry=https://registry.np" + "mjs.org\n", "registry's host"},
 		{"binary", "build/appicon.png", "\x00/ro" + "ot/", ""},
 		{"fixture", "backend/desk/testdata/a.go", "package", ""},
 	}
 	for _, c := range cases {
-		t.Run(c.name, func(t *testing.T) { expect(t, check("holdfast", c.file, []byte(c.source)), c.want) })
+		t.Run(c.name, func(t *testing.T) { expectFinding(t, checkFile("holdfast", c.file, []byte(c.source)), c.want) })
 	}
 }
 
-func TestInterfaceImports(t *testing.T) {
+func TestFrontendImports(t *testing.T) {
 	cases := []struct{ name, file, source, want string }{
 		{"neighbour", "frontend/src/features/tickets/a.tsx", `import { x } from "../sync/b"`, "features never import"},
 		{"neighbour by alias", "frontend/src/features/tickets/a.tsx", `import { x } from '@/features/sync'`, "features never import"},
@@ -171,9 +173,10 @@ func TestInterfaceImports(t *testing.T) {
 		{"own folder by alias", "frontend/src/features/tickets/a.tsx", `import { x } from "@/features/tickets/b"`, ""},
 		{"shared parts", "frontend/src/features/tickets/a.tsx", `import { Button } from "@/ui/button"`, ""},
 		{"package", "frontend/src/features/tickets/a.tsx", `import { x } from "features/sync"`, ""},
-		{"parts import a feature", "frontend/src/ui/a.tsx", `import { x } from "../features/sync"`, "know no feature"},
-		{"feature imports the frame", "frontend/src/features/tickets/a.tsx", `import { x } from "../../app/router"`, "the frame composes"},
-		{"frame imports features", "frontend/src/app/routes.tsx", `import { x } from "@/features/tickets"`, ""},
+		{"parts import a feature", "frontend/src/ui/a.tsx", `import { x } from "../features/sync"`, "must not depend on a feature"},
+		{"feature imports the app shell", "frontend/src/features/tickets/a.tsx",
+			`import { x } from "../../app/router"`, "the app shell composes"},
+		{"app shell imports features", "frontend/src/app/routes.tsx", `import { x } from "@/features/tickets"`, ""},
 		{"list of features", "frontend/src/features/index.ts", `export * from "./tickets"`, ""},
 		{"window outside the bridge", "frontend/src/features/sync/a.ts", `window.go.desktop.Window.OpenFile(q)`, "only src/bridge"},
 		{"window by cast", "frontend/src/app/a.ts", `(window as never).runtime.EventsOn("x")`, "only src/bridge"},
@@ -182,11 +185,11 @@ func TestInterfaceImports(t *testing.T) {
 		{"outside the sources", "frontend/e2e/a.spec.ts", `import { x } from "../src/features/sync"`, ""},
 	}
 	for _, c := range cases {
-		t.Run(c.name, func(t *testing.T) { expect(t, check("holdfast", c.file, []byte(c.source+"\n")), c.want) })
+		t.Run(c.name, func(t *testing.T) { expectFinding(t, checkFile("holdfast", c.file, []byte(c.source+"\n")), c.want) })
 	}
 }
 
-func expect(t *testing.T, found []finding, want string) {
+func expectFinding(t *testing.T, found []finding, want string) {
 	t.Helper()
 	switch {
 	case want == "" && len(found) > 0:
@@ -223,7 +226,7 @@ func TestRepositoryIsReadThroughGit(t *testing.T) {
 	if count != 3 {
 		t.Errorf("looked at %d files", count)
 	}
-	expect(t, found, "backend/itsm/ticket/a.go:3: backend/itsm/ticket may not import example.org/thing/app/api")
+	expectFinding(t, found, "backend/itsm/ticket/a.go:3: backend/itsm/ticket may not import example.org/thing/app/api")
 }
 
 func TestFolderWithoutGitIsAnError(t *testing.T) {
@@ -235,7 +238,7 @@ func TestFolderWithoutGitIsAnError(t *testing.T) {
 
 func TestPackagesNeedADocCommentAndSmallTypes(t *testing.T) {
 	var methods strings.Builder
-	for i := range methodsMax + 1 {
+	for i := range maxMethods + 1 {
 		fmt.Fprintf(&methods, "func (*Store) m%d() {}\n", i)
 	}
 	survey := newPackageSurvey()

@@ -1,5 +1,5 @@
-// Command importmap checks the shape of the repository: who may import whom, each rule with its reason; how long
-// functions and files are; what may not be written anywhere. It prints one line a finding and fails when there is one.
+// Command importmap checks the structure of the repository: import rules, line widths, package names and doc comments, the number of
+// methods per type, and banned text. It prints one line per finding and fails if there is any.
 //
 //	go run ./importmap -root ../..
 package main
@@ -33,7 +33,7 @@ func main() {
 	}
 }
 
-// checkRepository looks at every file that git tracks or would track.
+// checkRepository checks every file that git tracks or does not ignore. It returns the findings and the number of files.
 func checkRepository(root string) (found []finding, count int, err error) {
 	list := exec.Command("git", "ls-files", "-z", "--cached", "--others", "--exclude-standard")
 	list.Dir = root
@@ -42,7 +42,7 @@ func checkRepository(root string) (found []finding, count int, err error) {
 		return nil, 0, fmt.Errorf("listing files with git: %w", err)
 	}
 	tree := os.DirFS(root)
-	module, err := moduleOf(tree)
+	module, err := readModulePath(tree)
 	if err != nil {
 		return nil, 0, err
 	}
@@ -50,21 +50,21 @@ func checkRepository(root string) (found []finding, count int, err error) {
 	for _, raw := range bytes.Split(bytes.TrimSuffix(out, []byte{0}), []byte{0}) {
 		source, err := fs.ReadFile(tree, string(raw))
 		if errors.Is(err, fs.ErrNotExist) {
-			continue // deleted, and git has not been told yet
+			continue // deleted, but not yet staged
 		}
 		if err != nil {
 			return nil, 0, err
 		}
 		count++
 		survey.add(string(raw), source)
-		found = append(found, check(module, string(raw), source)...)
+		found = append(found, checkFile(module, string(raw), source)...)
 	}
 	return append(found, survey.findings()...), count, nil
 }
 
-// check gives what is wrong with one file.
-func check(module, file string, source []byte) []finding {
-	if isForeign(file) {
+// checkFile returns the findings for one file of any type.
+func checkFile(module, file string, source []byte) []finding {
+	if isExempt(file) {
 		return nil
 	}
 	found := checkText(file, source)
@@ -74,20 +74,20 @@ func check(module, file string, source []byte) []finding {
 	return append(found, checkFrontend(file, source)...)
 }
 
-func moduleOf(tree fs.FS) (string, error) {
+func readModulePath(tree fs.FS) (string, error) {
 	raw, err := fs.ReadFile(tree, "go.mod")
 	if err != nil {
 		return "", err
 	}
 	for line := range strings.Lines(string(raw)) {
-		if name, is := strings.CutPrefix(strings.TrimSpace(line), "module "); is {
+		if name, ok := strings.CutPrefix(strings.TrimSpace(line), "module "); ok {
 			return name, nil
 		}
 	}
 	return "", errors.New("go.mod names no module")
 }
 
-// isForeign reports whether a file is test input or a dependency, to which no rule applies.
-func isForeign(file string) bool {
+// isExempt reports whether a file is test data or a dependency, to which no rule applies.
+func isExempt(file string) bool {
 	return strings.Contains("/"+file, "/testdata/") || strings.Contains("/"+file, "/node_modules/")
 }

@@ -11,10 +11,10 @@ import (
 	"strings"
 )
 
-// methodsMax limits the methods of one type. A larger type has more than one job.
-const methodsMax = 85
+// maxMethods limits the methods of one type. A larger type has more than one job.
+const maxMethods = 85
 
-// storeType is exempt from methodsMax: its methods share one lock and one journal, and splitting it would expose both.
+// storeType is exempt from maxMethods: its methods share one lock and one journal, and splitting it would expose both.
 const storeType = "backend/engine/store.Store"
 
 // packageSurvey collects what can only be judged across all files of a package. Test files do not count.
@@ -28,7 +28,7 @@ func newPackageSurvey() *packageSurvey {
 }
 
 func (s *packageSurvey) add(file string, source []byte) {
-	if path.Ext(file) != ".go" || strings.HasSuffix(file, "_test.go") || isForeign(file) {
+	if path.Ext(file) != ".go" || strings.HasSuffix(file, "_test.go") || isExempt(file) {
 		return
 	}
 	tree, err := parser.ParseFile(token.NewFileSet(), file, source, parser.ParseComments|parser.SkipObjectResolution)
@@ -38,7 +38,7 @@ func (s *packageSurvey) add(file string, source []byte) {
 	folder := path.Dir(file)
 	s.documented[folder] = s.documented[folder] || tree.Doc != nil
 	for _, declaration := range tree.Decls {
-		if method, is := declaration.(*ast.FuncDecl); is && method.Recv != nil {
+		if method, ok := declaration.(*ast.FuncDecl); ok && method.Recv != nil {
 			s.methods[folder+"."+receiverName(method)]++
 		}
 	}
@@ -47,7 +47,7 @@ func (s *packageSurvey) add(file string, source []byte) {
 // receiverName returns the name of a method's type, without a pointer or type parameters.
 func receiverName(method *ast.FuncDecl) (name string) {
 	ast.Inspect(method.Recv.List[0].Type, func(n ast.Node) bool {
-		if identifier, is := n.(*ast.Ident); is && name == "" {
+		if identifier, ok := n.(*ast.Ident); ok && name == "" {
 			name = identifier.Name
 		}
 		return name == ""
@@ -62,8 +62,9 @@ func (s *packageSurvey) findings() (found []finding) {
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(s.methods)) {
-		if count := s.methods[name]; count > methodsMax && name != storeType {
-			found = append(found, finding{name, 0, fmt.Sprintf("the type has %d methods: split it into types of at most %d", count, methodsMax)})
+		if count := s.methods[name]; count > maxMethods && name != storeType {
+			found = append(found, finding{name, 0,
+				fmt.Sprintf("the type has %d methods: split it into types of at most %d", count, maxMethods)})
 		}
 	}
 	return found

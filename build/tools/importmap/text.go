@@ -8,30 +8,30 @@ import (
 	"strings"
 )
 
-// mark is a text that has no place in the repository.
-type mark struct {
-	pattern *regexp.Regexp
-	where   func(path string) bool   // nil: every text file
-	excused func(before string) bool // by the line before it; nil: never
-	reason  string
+// bannedText is a pattern that must not appear in the repository.
+type bannedText struct {
+	pattern     *regexp.Regexp
+	appliesTo   func(path string) bool   // selects files; nil means every text file
+	isExcusedBy func(before string) bool // tests the preceding line; nil means no exceptions
+	reason      string
 }
 
 // The patterns are written in pieces so that this file does not break its own rules.
-var marks = []mark{
-	{regexp.MustCompile(`/ho` + `me/[a-z]|/ro` + `ot/|/Us` + `ers/[A-Za-z]|[A-Z]:\\\\?Us` + `ers\\|/wo` + `rk/(main|steer` + `ing|shared)`), nil, nil,
-		"a path of one machine: another has none such"},
+var bannedTexts = []bannedText{
+	{regexp.MustCompile(`/ho` + `me/[a-z]|/ro` + `ot/|/Us` + `ers/[A-Za-z]|[A-Z]:\\\\?Us` + `ers\\|/wo` + `rk/(main|steer` + `ing|shared)`),
+		nil, nil, "a machine-specific path: it does not exist on other machines"},
 	{regexp.MustCompile(`(proxy|sum)[.]go` + `lang[.]org|registry[.]np` + `mjs|deb[.]deb` + `ian[.]org`), nil, nil,
-		"a registry's host: machines are set up to use their own"},
+		"a registry's host: each machine configures its own registry"},
 	{regexp.MustCompile(`\b(TO` + `DO|FIX` + `ME)\b|not impl` + `emented|unimpl` + `emented`), isCode, nil,
-		"a promise: finish it or leave it out"},
+		"unfinished work: finish it or remove it"},
 	{regexp.MustCompile(`\bt\.Sk` + `ip(f|Now)?\(|\b(it|test|describe)\.(sk` + `ip|on` + `ly)\(`), isCode, nil,
-		"a test that does not run tells nothing"},
-	{regexp.MustCompile(`no` + `lint|eslint-dis` + `able|@ts-ig` + `nore|@ts-noc` + `heck|\bas a` + `ny\b`), isCode, isReason,
-		"a silenced warning: mend what it warns of, or give the reason on the line before"},
+		"a skipped or focused test: a test that does not run proves nothing"},
+	{regexp.MustCompile(`no` + `lint|eslint-dis` + `able|@ts-ig` + `nore|@ts-noc` + `heck|\bas a` + `ny\b`), isCode, isExplanatoryComment,
+		"a silenced warning: fix its cause, or give the reason on the line before"},
 }
 
-// isReason tells a comment with a few words from other lines.
-func isReason(line string) bool {
+// isExplanatoryComment reports whether a line is a comment of at least five fields, counting the comment marker.
+func isExplanatoryComment(line string) bool {
 	line = strings.TrimSpace(line)
 	comment := strings.HasPrefix(line, "//") || strings.HasPrefix(line, "{/*") || strings.HasPrefix(line, "/*")
 	return comment && len(strings.Fields(line)) >= 5
@@ -50,19 +50,19 @@ func isScript(file string) bool {
 	return ext == ".ts" || ext == ".tsx" || ext == ".js" || ext == ".mjs"
 }
 
-// checkText gives what is wrong with any text file.
+// checkText returns the banned text in a file. Binary files and lock files are skipped.
 func checkText(file string, source []byte) (found []finding) {
 	if bytes.IndexByte(source, 0) >= 0 || path.Base(file) == "package-lock.json" || path.Base(file) == "go.sum" {
 		return nil
 	}
 	lines := strings.Split(strings.TrimSuffix(string(source), "\n"), "\n")
 	for i, line := range lines {
-		for _, m := range marks {
-			if m.where != nil && !m.where(file) {
+		for _, m := range bannedTexts {
+			if m.appliesTo != nil && !m.appliesTo(file) {
 				continue
 			}
 			text := m.pattern.FindString(line)
-			if text != "" && (m.excused == nil || i == 0 || !m.excused(lines[i-1])) {
+			if text != "" && (m.isExcusedBy == nil || i == 0 || !m.isExcusedBy(lines[i-1])) {
 				found = append(found, finding{file, i + 1, fmt.Sprintf("%q: %s", text, m.reason)})
 			}
 		}

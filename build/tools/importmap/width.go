@@ -9,18 +9,18 @@ import (
 )
 
 const (
-	columnsMax = 140
-	// literalMin is the length from which a string literal excuses a long line. Splitting a message would hide it from a search.
-	literalMin = 80
-	tabWidth   = 4
+	maxColumns = 140
+	// minExemptLiteral is the length from which a string literal exempts its line. Splitting a message would hide it from a search.
+	minExemptLiteral = 80
+	tabWidth         = 4
 )
 
-// checkWidth finds lines that do not fit a review. Lines that hold a long string literal, a raw string or a struct tag are exempt.
+// checkWidth reports lines wider than maxColumns. Lines with a long string literal, a raw string or a struct tag are exempt.
 func checkWidth(file string, source []byte, tree *ast.File, fset *token.FileSet) (found []finding) {
 	exempt := map[int]bool{}
 	ast.Inspect(tree, func(n ast.Node) bool {
-		literal, is := n.(*ast.BasicLit)
-		if is && literal.Kind == token.STRING && (len(literal.Value) >= literalMin || literal.Value[0] == '`') {
+		literal, ok := n.(*ast.BasicLit)
+		if ok && literal.Kind == token.STRING && (len(literal.Value) >= minExemptLiteral || literal.Value[0] == '`') {
 			for line := fset.Position(literal.Pos()).Line; line <= fset.Position(literal.End()).Line; line++ {
 				exempt[line] = true
 			}
@@ -29,8 +29,8 @@ func checkWidth(file string, source []byte, tree *ast.File, fset *token.FileSet)
 	})
 	for i, line := range strings.Split(string(source), "\n") {
 		width := utf8.RuneCountInString(line) + (tabWidth-1)*strings.Count(line, "\t")
-		if width > columnsMax && !exempt[i+1] {
-			found = append(found, finding{file, i + 1, fmt.Sprintf("the line has %d columns: break it to at most %d", width, columnsMax)})
+		if width > maxColumns && !exempt[i+1] {
+			found = append(found, finding{file, i + 1, fmt.Sprintf("the line has %d columns: break it to at most %d", width, maxColumns)})
 		}
 	}
 	return found

@@ -2,29 +2,29 @@ package main
 
 import "path/filepath"
 
-// library is one work of others, of which a part is in the program.
+// library is a third-party dependency that is at least partly included in the program.
 type library struct {
 	name, version string
 	folder        string
-	// used are the folders with something that is in the program, and those around them up to folder: a part may have terms of its own.
-	used           map[string]bool
+	// usedFolders are the folders of included files and their parents up to folder. A subfolder may have its own licence.
+	usedFolders    map[string]bool
 	hasWebAssembly bool
 }
 
-// libraries are known by their folders, since npm can have two versions of one name.
+// libraries is keyed by folder, because npm can install two versions of one package.
 type libraries map[string]*library
 
-// use notes that a file of a library is in the program.
-func (all libraries) use(name, version, folder, file string) {
-	one := all[folder]
-	if one == nil {
-		one = &library{name: name, version: version, folder: folder, used: map[string]bool{folder: true}}
-		all[folder] = one
+// addFile records that a file of a library is included in the program.
+func (libs libraries) addFile(name, version, folder, file string) {
+	lib := libs[folder]
+	if lib == nil {
+		lib = &library{name: name, version: version, folder: folder, usedFolders: map[string]bool{folder: true}}
+		libs[folder] = lib
 	}
-	for around := filepath.Dir(file); len(around) > len(folder); around = filepath.Dir(around) {
-		one.used[around] = true
+	for parent := filepath.Dir(file); len(parent) > len(folder); parent = filepath.Dir(parent) {
+		lib.usedFolders[parent] = true
 	}
 	if filepath.Ext(file) == ".wasm" {
-		one.hasWebAssembly = true
+		lib.hasWebAssembly = true
 	}
 }

@@ -1,5 +1,5 @@
-// Command notices writes one file with the licence texts of all that others wrote in the programs of a package: the Go modules that are linked, the npm
-// packages that the interface's last build bundled, and the fonts and WebAssembly in them. A library without a text makes it fail.
+// Command notices writes one file with the licences of all third-party code in the given programs: the linked Go modules, the npm packages
+// in the last frontend build, and the fonts and WebAssembly that they include. It fails if a library has no licence text.
 //
 //	go run ./notices -root ../.. -o third-party-licences.txt ../bin/holdfast
 package main
@@ -27,14 +27,14 @@ func run(root, output string, programs []string) error {
 	}
 	found := libraries{}
 	for _, program := range programs {
-		if err := found.addLinked(root, program); err != nil {
+		if err := found.addGoModules(root, program); err != nil {
 			return err
 		}
 	}
-	if err := found.addBundled(root); err != nil {
+	if err := found.addNPMPackages(root); err != nil {
 		return err
 	}
-	text, err := found.notices(root)
+	text, err := found.renderNotices(root)
 	if err != nil {
 		return err
 	}

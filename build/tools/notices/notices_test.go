@@ -7,8 +7,8 @@ import (
 	"testing"
 )
 
-// noticesOf gives the notices of an interface that bundles some files, of those that lie in its node_modules.
-func noticesOf(t *testing.T, files map[string]string, bundled ...string) (string, error) {
+// renderTestNotices writes files to a temporary node_modules and returns the notices for a frontend that bundles the named ones.
+func renderTestNotices(t *testing.T, files map[string]string, bundled ...string) (string, error) {
 	t.Helper()
 	root := t.TempDir()
 	files[".holdfast-bundled"] = "node_modules/" + strings.Join(bundled, "\nnode_modules/") + "\n"
@@ -22,14 +22,14 @@ func noticesOf(t *testing.T, files map[string]string, bundled ...string) (string
 		}
 	}
 	found := libraries{}
-	if err := found.addBundled(root); err != nil {
+	if err := found.addNPMPackages(root); err != nil {
 		t.Fatal(err)
 	}
-	return found.notices(root)
+	return found.renderNotices(root)
 }
 
-func TestOnlyWhatIsBundledIsNamedWithAllItsTerms(t *testing.T) {
-	notices, err := noticesOf(t, map[string]string{
+func TestOnlyBundledPackagesAreListedWithAllTheirLicences(t *testing.T) {
+	notices, err := renderTestNotices(t, map[string]string{
 		"@a/font/package.json":                    `{"name": "@a/font", "version": "1.0.0"}`,
 		"@a/font/LICENSE.md":                      "terms of the whole",
 		"@a/font/NOTICE":                          "a notice",
@@ -43,7 +43,9 @@ func TestOnlyWhatIsBundledIsNamedWithAllItsTerms(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, wanted := range []string{"@a/font 1.0.0", "terms of the whole", "a notice", "terms of a part", "inner 2.0.0", "terms of the inner one"} {
+	for _, wanted := range []string{
+		"@a/font 1.0.0", "terms of the whole", "a notice", "terms of a part", "inner 2.0.0", "terms of the inner one",
+	} {
 		if !strings.Contains(notices, wanted) {
 			t.Errorf("%q is missing", wanted)
 		}
@@ -53,8 +55,8 @@ func TestOnlyWhatIsBundledIsNamedWithAllItsTerms(t *testing.T) {
 	}
 }
 
-func TestEachLibraryWithoutItsTextsIsNamed(t *testing.T) {
-	_, err := noticesOf(t, map[string]string{
+func TestEveryLibraryWithMissingLicencesIsReported(t *testing.T) {
+	_, err := renderTestNotices(t, map[string]string{
 		"bare/package.json":     `{"name": "bare", "version": "1.0.0"}`,
 		"bare/NOTICE":           "no licence",
 		"bare/LICENSE":          "\n",

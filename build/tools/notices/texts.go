@@ -10,8 +10,8 @@ import (
 	"strings"
 )
 
-// kept names the folders of build/licences for libraries that do not bring all texts themselves.
-var kept = map[string][]string{
+// extraLicenceFolders maps libraries that do not ship all their licence texts to the folders in build/licences that supply them.
+var extraLicenceFolders = map[string][]string{
 	"github.com/klippa-app/go-pdfium": {"pdfium", "emscripten"},
 	"react-remove-scroll-bar":         {"react-remove-scroll-bar"},
 	"zxing-wasm":                      {"zxing", "emscripten"},
@@ -19,29 +19,30 @@ var kept = map[string][]string{
 
 var (
 	licenceName = regexp.MustCompile(`(?i)(^|[-_.])((un)?licen[cs]es?|copying|ofl)($|[-_.])`)
-	// besideName are texts that have to go along with a licence, and are none.
-	besideName = regexp.MustCompile(`(?i)^(notice|patents|copyright)($|\.)`)
-	sourceName = regexp.MustCompile(`\.(go|[cm]?[jt]sx?|map|json|svg|css)$`)
+	// companionName matches files that are not licences but must be distributed with one.
+	companionName = regexp.MustCompile(`(?i)^(notice|patents|copyright)($|\.)`)
+	sourceName    = regexp.MustCompile(`\.(go|[cm]?[jt]sx?|map|json|svg|css)$`)
 )
 
-// text is one file with terms.
-type text struct{ name, content string }
+// licenceText is one licence or notice file.
+type licenceText struct{ name, content string }
 
-// texts gives all terms of a library.
-func (l *library) texts(root string) ([]text, error) {
-	found, licensed, err := l.ownTexts()
+// licenceTexts returns all licence texts of a library. It fails if the library has no licence or contains WebAssembly, unless
+// extraLicenceFolders supplies the texts.
+func (l *library) licenceTexts(root string) ([]licenceText, error) {
+	found, licensed, err := l.shippedLicenceTexts()
 	if err != nil {
 		return nil, err
 	}
-	const mend = "so put the texts into a folder of build/licences and name it in build/tools/notices/texts.go, or do without the library"
+	const advice = "so put the texts into a folder of build/licences and name it in build/tools/notices/texts.go, or do without the library"
 	switch {
-	case len(kept[l.name]) > 0:
+	case len(extraLicenceFolders[l.name]) > 0:
 	case !licensed:
-		return nil, fmt.Errorf("%s %s has no licence text in %s, %s", l.name, l.version, l.folder, mend)
+		return nil, fmt.Errorf("%s %s has no licence text in %s, %s", l.name, l.version, l.folder, advice)
 	case l.hasWebAssembly:
-		return nil, fmt.Errorf("%s %s brings WebAssembly, whose parts have licences of their own, %s", l.name, l.version, mend)
+		return nil, fmt.Errorf("%s %s brings WebAssembly, whose parts have licences of their own, %s", l.name, l.version, advice)
 	}
-	for _, name := range kept[l.name] {
+	for _, name := range extraLicenceFolders[l.name] {
 		folder := filepath.Join(root, "build", "licences", name)
 		entries, err := os.ReadDir(folder)
 		if err != nil || len(entries) == 0 {
@@ -52,22 +53,22 @@ func (l *library) texts(root string) ([]text, error) {
 			if err != nil {
 				return nil, err
 			}
-			found = append(found, text{name + "/" + entry.Name(), content})
+			found = append(found, licenceText{name + "/" + entry.Name(), content})
 		}
 	}
 	return found, nil
 }
 
-// ownTexts gives the terms that lie in a library, and whether a licence of the whole is among them.
-func (l *library) ownTexts() (found []text, licensed bool, err error) {
-	for _, folder := range slices.Sorted(maps.Keys(l.used)) {
+// shippedLicenceTexts returns the licence texts in the library's own folders, and whether its top folder has a licence.
+func (l *library) shippedLicenceTexts() (found []licenceText, licensed bool, err error) {
+	for _, folder := range slices.Sorted(maps.Keys(l.usedFolders)) {
 		entries, err := os.ReadDir(folder)
 		if err != nil {
 			return nil, false, err
 		}
 		for _, entry := range entries {
 			isLicence := licenceName.MatchString(entry.Name())
-			if entry.IsDir() || sourceName.MatchString(entry.Name()) || !isLicence && !besideName.MatchString(entry.Name()) {
+			if entry.IsDir() || sourceName.MatchString(entry.Name()) || !isLicence && !companionName.MatchString(entry.Name()) {
 				continue
 			}
 			file := filepath.Join(folder, entry.Name())
@@ -78,7 +79,7 @@ func (l *library) ownTexts() (found []text, licensed bool, err error) {
 			if content == "" {
 				continue
 			}
-			found = append(found, text{filepath.ToSlash(file[len(l.folder)+1:]), content})
+			found = append(found, licenceText{filepath.ToSlash(file[len(l.folder)+1:]), content})
 			licensed = licensed || isLicence && folder == l.folder
 		}
 	}

@@ -1,8 +1,8 @@
 //go:build linux
 
-// Command screen is the smoke test of the native window. It starts the desktop program on a virtual display with a fresh
-// home folder, waits until the program says that its first screen is rendered, checks what that screen says and that
-// something is painted, ends the program as the system would, and checks that no process of it is left.
+// Command screen is the smoke test of the native window. It starts the desktop program on a virtual display with a temporary home folder
+// and waits for the first screen. It checks the screen's text and that the window is not blank, stops the program with SIGTERM, and checks
+// that none of its processes remain.
 //
 //	go run ./screen -program ../bin/holdfast-desktop -expect "Start a new site" -shot ../out/window.png
 package main
@@ -20,26 +20,26 @@ import (
 	"time"
 )
 
-// plan is one run of the smoke test.
-type plan struct {
+// options configure one run of the smoke test.
+type options struct {
 	program string
-	args    []string // "{dir}" stands for a fresh folder
-	expect  []string // texts that the first screen shows
-	shot    string   // where the screenshot goes; empty: nowhere
+	args    []string // "{dir}" is replaced by a temporary folder
+	expect  []string // texts that the first screen must show
+	shot    string   // file for the screenshot; empty discards it
 	wait    time.Duration
 }
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	if err := try(ctx, parse()); err != nil {
+	if err := runSmokeTest(ctx, parseFlags()); err != nil {
 		fmt.Fprintln(os.Stderr, "screen:", err)
 		os.Exit(1)
 	}
 }
 
-func parse() plan {
-	var p plan
+func parseFlags() options {
+	var p options
 	flag.StringVar(&p.program, "program", "", "the desktop program")
 	flag.StringVar(&p.shot, "shot", "", "file that gets the screenshot (PNG)")
 	flag.DurationVar(&p.wait, "wait", time.Minute, "how long the first screen may take")
@@ -55,8 +55,8 @@ func parse() plan {
 	return p
 }
 
-// try runs the plan. Whatever happens, everything it started is gone when it returns.
-func try(ctx context.Context, p plan) (err error) {
+// runSmokeTest runs the test. It stops every process that it started before it returns, even on failure.
+func runSmokeTest(ctx context.Context, p options) (err error) {
 	dir, err := os.MkdirTemp("", "holdfast-screen-")
 	if err != nil {
 		return err
@@ -77,13 +77,13 @@ func try(ctx context.Context, p plan) (err error) {
 			err = fmt.Errorf("%w\nwhat the program printed:\n%s", err, program.output())
 		}
 	}()
-	return look(ctx, p, filepath.Join(dir, "ready.json"), display, program)
+	return checkFirstScreen(ctx, p, filepath.Join(dir, "ready.json"), display, program)
 }
 
-// look waits for the first screen and checks it.
-func look(ctx context.Context, p plan, readyFile string, display *display, program *program) error {
+// checkFirstScreen waits for the first screen, and checks its text and that it is painted.
+func checkFirstScreen(ctx context.Context, p options, readyFile string, display *display, program *program) error {
 	started := time.Now()
-	ready, err := awaitReady(ctx, readyFile, program.ended, p.wait)
+	ready, err := awaitReady(ctx, readyFile, program.exited, p.wait)
 	if err != nil {
 		return err
 	}
@@ -97,6 +97,6 @@ func look(ctx context.Context, p plan, readyFile string, display *display, progr
 	if err != nil {
 		return err
 	}
-	fmt.Printf("screen: %d colours, %.1f %% of the window is one of them\n", painted.colours, 100*painted.largest)
+	fmt.Printf("screen: %d colours, %.1f %% of the window is one of them\n", painted.colours, 100*painted.dominantShare)
 	return nil
 }

@@ -18,12 +18,12 @@ import (
 )
 
 const (
-	displayWait = 15 * time.Second
-	endWait     = 15 * time.Second
-	pollEvery   = 50 * time.Millisecond
+	displayTimeout = 15 * time.Second
+	exitTimeout    = 15 * time.Second
+	pollInterval   = 50 * time.Millisecond
 )
 
-// display is a virtual screen of its own.
+// display is a private Xvfb server.
 type display struct {
 	name string // ":7"
 	cmd  *exec.Cmd
@@ -47,7 +47,7 @@ func startDisplay() (*display, error) {
 		return nil, fmt.Errorf("starting the virtual display (Debian package xvfb): %w", err)
 	}
 	d := &display{cmd: cmd}
-	if err := read.SetReadDeadline(time.Now().Add(displayWait)); err != nil {
+	if err := read.SetReadDeadline(time.Now().Add(displayTimeout)); err != nil {
 		return nil, errors.Join(err, d.stop())
 	}
 	number, err := bufio.NewReader(read).ReadString('\n')
@@ -65,18 +65,18 @@ func (d *display) stop() error {
 	err := d.cmd.Wait()
 	var exit *exec.ExitError
 	if errors.As(err, &exit) {
-		return nil // it was told to end
+		return nil // expected after SIGTERM
 	}
 	return err
 }
 
 // program is the desktop under test, with every process that it starts.
 type program struct {
-	cmd   *exec.Cmd
-	mark  string        // stands in the environment of each of its processes
-	grace time.Duration // how long it and its processes may take to end
-	ended chan struct{}
-	err   error // how it ended; valid once ended is closed
+	cmd       *exec.Cmd
+	envMarker string        // an environment entry that all its processes inherit
+	grace     time.Duration // how long it and its child processes may take to exit
+	exited    chan struct{}
+	err       error // the result of Wait; valid once exited is closed
 
 	mu  sync.Mutex
 	log bytes.Buffer
@@ -94,36 +94,37 @@ func (p *program) output() string {
 	return p.log.String()
 }
 
-func startProgram(p plan, dir, displayName string) (*program, error) {
-	run := &program{mark: "HOLDFAST_SCREEN=" + dir, grace: endWait, ended: make(chan struct{})}
+func startProgram(p options, dir, displayName string) (*program, error) {
+	run := &program{envMarker: "HOLDFAST_SCREEN=" + dir, grace: exitTimeout, exited: make(chan struct{})}
 	args := make([]string, len(p.args))
 	for i, arg := range p.args {
 		args[i] = strings.ReplaceAll(arg, "{dir}", dir)
 	}
 	run.cmd = exec.Command(p.program, args...)
 	// Without a message bus GTK would start one, and the accessibility services with it, which all outlive the program.
-	run.cmd.Env = append(cleanEnv(os.Environ()), run.mark, "DISPLAY="+displayName, "GDK_BACKEND=x11",
+	run.cmd.Env = append(cleanEnv(os.Environ()), run.envMarker, "DISPLAY="+displayName, "GDK_BACKEND=x11",
 		"DBUS_SESSION_BUS_ADDRESS=disabled:", "NO_AT_BRIDGE=1",
 		"GIO_USE_VFS=local", "GSETTINGS_BACKEND=memory", "LIBGL_ALWAYS_SOFTWARE=1",
 		"HOME="+dir, "XDG_CONFIG_HOME="+dir+"/config", "XDG_CACHE_HOME="+dir+"/cache", "XDG_DATA_HOME="+dir+"/share")
 	run.cmd.Stdout, run.cmd.Stderr = run, run
 	run.cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
-	run.cmd.WaitDelay = endWait
+	run.cmd.WaitDelay = exitTimeout
 	if err := run.cmd.Start(); err != nil {
 		return nil, fmt.Errorf("starting the desktop: %w", err)
 	}
 	go func() {
 		run.err = run.cmd.Wait()
-		close(run.ended)
+		close(run.exited)
 	}()
 	return run, nil
 }
 
-// cleanEnv leaves out what would tie the program to this session's display, bus or settings.
+// cleanEnv removes the variables that would tie the program to the current session's display, message bus or settings.
 func cleanEnv(env []string) (clean []string) {
 	for _, entry := range env {
 		name, _, _ := strings.Cut(entry, "=")
-		if strings.HasPrefix(name, "XDG_") || name == "HOME" || name == "WAYLAND_DISPLAY" || name == "DISPLAY" || name == "DBUS_SESSION_BUS_ADDRESS" {
+		if strings.HasPrefix(name, "XDG_") || name == "HOME" ||
+			name == "WAYLAND_DISPLAY" || name == "DISPLAY" || name == "DBUS_SESSION_BUS_ADDRESS" {
 			continue
 		}
 		clean = append(clean, entry)
@@ -131,28 +132,28 @@ func cleanEnv(env []string) (clean []string) {
 	return clean
 }
 
-// stop asks the program to end, as a session's end does, and checks that it does so with success and completely. What
-// does not end is killed and is an error.
+// stop sends SIGTERM, as a logout does, and checks that the program exits successfully and leaves no process behind. Remaining processes
+// are killed and reported as errors.
 func (p *program) stop() (err error) {
 	select {
-	case <-p.ended:
+	case <-p.exited:
 		err = fmt.Errorf("the program ended by itself: %v", p.err)
 	default:
 		err = p.cmd.Process.Signal(syscall.SIGTERM)
 	}
 	select {
-	case <-p.ended:
+	case <-p.exited:
 		if err == nil && p.err != nil {
 			err = fmt.Errorf("the program did not end well: %w", p.err)
 		}
 	case <-time.After(p.grace):
 		err = errors.Join(err, errors.New("the program did not end when asked to"))
 	}
-	left := p.left()
-	for end := time.Now().Add(p.grace); len(left) > 0 && time.Now().Before(end); left = p.left() {
-		time.Sleep(pollEvery)
+	pids := p.runningPIDs()
+	for end := time.Now().Add(p.grace); len(pids) > 0 && time.Now().Before(end); pids = p.runningPIDs() {
+		time.Sleep(pollInterval)
 	}
-	for _, pid := range left {
+	for _, pid := range pids {
 		err = errors.Join(err, fmt.Errorf("process %d was left running: %s", pid, commandLine(pid)), syscall.Kill(pid, syscall.SIGKILL))
 	}
 	return err
@@ -166,8 +167,8 @@ func commandLine(pid int) string {
 	return string(bytes.ReplaceAll(bytes.TrimSuffix(raw, []byte{0}), []byte{0}, []byte{' '}))
 }
 
-// left gives the processes that carry the program's mark.
-func (p *program) left() (pids []int) {
+// runningPIDs returns the processes that have the program's marker in their environment.
+func (p *program) runningPIDs() (pids []int) {
 	files, err := filepath.Glob("/proc/[0-9]*/environ")
 	if err != nil {
 		return nil
@@ -175,9 +176,9 @@ func (p *program) left() (pids []int) {
 	for _, file := range files {
 		env, err := os.ReadFile(file)
 		if err != nil {
-			continue // it is gone, or another person's
+			continue // the process has exited, or belongs to another user
 		}
-		if bytes.Contains(env, []byte(p.mark+"\x00")) {
+		if bytes.Contains(env, []byte(p.envMarker+"\x00")) {
 			if pid, err := strconv.Atoi(filepath.Base(filepath.Dir(file))); err == nil {
 				pids = append(pids, pid)
 			}

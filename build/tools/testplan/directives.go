@@ -27,9 +27,9 @@ func (p *goPackage) readDirectives(file string, source any) error {
 		}
 	}
 	for _, declaration := range tree.Decls {
-		test, is := declaration.(*ast.FuncDecl)
+		test, ok := declaration.(*ast.FuncDecl)
 		switch {
-		case !is || test.Recv != nil || !strings.HasPrefix(test.Name.Name, "Test") && !strings.HasPrefix(test.Name.Name, "Fuzz"):
+		case !ok || test.Recv != nil || !strings.HasPrefix(test.Name.Name, "Test") && !strings.HasPrefix(test.Name.Name, "Fuzz"):
 		case hasDirective(test.Doc, slowDirective):
 			p.slowTests = append(p.slowTests, test.Name.Name)
 		default:

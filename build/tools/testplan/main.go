@@ -44,18 +44,18 @@ func run(root, command string, input io.Reader) ([]string, error) {
 		pattern, err := slowPattern(packages)
 		return []string{pattern}, err
 	case "with-slow-tests":
-		return folders(packages, func(p *goPackage) bool { return len(p.slowTests) > 0 && !p.slow && !p.serial }), nil
+		return matchingFolders(packages, func(p *goPackage) bool { return len(p.slowTests) > 0 && !p.slow && !p.serial }), nil
 	case "without-race":
-		return folders(packages, func(p *goPackage) bool { return p.slow || p.serial }), nil
+		return matchingFolders(packages, func(p *goPackage) bool { return p.slow || p.serial }), nil
 	case "affected":
 		changed, err := io.ReadAll(input)
 		affected := affectedBy(packages, strings.Split(strings.TrimSpace(string(changed)), "\n"))
-		return folders(packages, func(p *goPackage) bool { return affected[p.ImportPath] && !p.slow }), err
+		return matchingFolders(packages, func(p *goPackage) bool { return affected[p.ImportPath] && !p.slow }), err
 	}
 	return nil, errors.New("name one of the commands slow-tests, with-slow-tests, without-race and affected")
 }
 
-func folders(packages []*goPackage, wanted func(*goPackage) bool) (found []string) {
+func matchingFolders(packages []*goPackage, wanted func(*goPackage) bool) (found []string) {
 	for _, p := range packages {
 		if wanted(p) {
 			found = append(found, "./"+p.folder)

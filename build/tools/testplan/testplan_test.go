@@ -31,7 +31,7 @@ func TestAChangeAffectsThePackagesThatDependOnIt(t *testing.T) {
 	}
 }
 
-func parsed(t *testing.T, source string) *goPackage {
+func parsePackage(t *testing.T, source string) *goPackage {
 	t.Helper()
 	p := &goPackage{}
 	if err := p.readDirectives("a_test.go", source); err != nil {
@@ -41,17 +41,17 @@ func parsed(t *testing.T, source string) *goPackage {
 }
 
 func TestDirectivesMarkTestsAndPackages(t *testing.T) {
-	marked := parsed(t, "package a\n// It tries every byte.\n//\n"+slowDirective+"\nfunc TestA() {}\nfunc TestB() {}\n")
+	marked := parsePackage(t, "package a\n// It tries every byte.\n//\n"+slowDirective+"\nfunc TestA() {}\nfunc TestB() {}\n")
 	if pattern, err := slowPattern([]*goPackage{marked}); err != nil || pattern != "^(TestA)$" || marked.slow {
 		t.Errorf("the pattern is %q, %v, and the package is slow: %v", pattern, err, marked.slow)
 	}
-	if p := parsed(t, slowDirective+"\n\npackage a\n"); !p.slow || p.serial {
+	if p := parsePackage(t, slowDirective+"\n\npackage a\n"); !p.slow || p.serial {
 		t.Errorf("the package is %+v, want slow only", p)
 	}
-	if p := parsed(t, serialDirective+"\n\npackage a\n"); p.slow || !p.serial {
+	if p := parsePackage(t, serialDirective+"\n\npackage a\n"); p.slow || !p.serial {
 		t.Errorf("the package is %+v, want serial only", p)
 	}
-	if _, err := slowPattern([]*goPackage{marked, parsed(t, "package b\nfunc TestA() {}\n")}); err == nil {
+	if _, err := slowPattern([]*goPackage{marked, parsePackage(t, "package b\nfunc TestA() {}\n")}); err == nil {
 		t.Error("an unmarked test with the name of a slow one was accepted, although it would never run")
 	}
 }

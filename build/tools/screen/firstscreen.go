@@ -17,17 +17,17 @@ import (
 	"time"
 )
 
-// ready is what the program writes once its first screen is rendered.
-type ready struct {
+// readyInfo is the content of the file that the program writes once its first screen is rendered.
+type readyInfo struct {
 	Pid   int    `json:"pid"`
 	Title string `json:"title"`
 	Path  string `json:"path"`
 	Text  string `json:"text"`
 }
 
-func awaitReady(ctx context.Context, file string, ended <-chan struct{}, wait time.Duration) (r ready, err error) {
-	late := time.After(wait)
-	poll := time.NewTicker(pollEvery)
+func awaitReady(ctx context.Context, file string, exited <-chan struct{}, wait time.Duration) (r readyInfo, err error) {
+	timeout := time.After(wait)
+	poll := time.NewTicker(pollInterval)
 	defer poll.Stop()
 	for {
 		raw, err := os.ReadFile(file)
@@ -40,47 +40,47 @@ func awaitReady(ctx context.Context, file string, ended <-chan struct{}, wait ti
 		select {
 		case <-ctx.Done():
 			return r, ctx.Err()
-		case <-ended:
+		case <-exited:
 			return r, errors.New("the program ended before its first screen was rendered")
-		case <-late:
+		case <-timeout:
 			return r, fmt.Errorf("no first screen within %v", wait)
 		case <-poll.C:
 		}
 	}
 }
 
-// paint says how much there is to see.
-type paint struct {
-	colours int
-	largest float64 // the share of the pixels that the most frequent colour has
+// paintStats summarises a screenshot, to distinguish a painted window from a blank one.
+type paintStats struct {
+	colours       int
+	dominantShare float64 // the fraction of pixels that have the most frequent colour
 }
 
 const (
-	coloursMin = 24    // smooth text alone has that many
-	largestMax = 0.985 // a page without a word is one colour
-	paintWait  = 10 * time.Second
+	minColours       = 24    // anti-aliased text alone has this many
+	maxDominantShare = 0.985 // a page without text is almost entirely one colour
+	paintTimeout     = 10 * time.Second
 )
 
-// awaitPaint takes screenshots until one shows something. What was rendered reaches the screen a few frames later.
-func awaitPaint(ctx context.Context, d *display, keep string) (p paint, err error) {
-	for end := time.Now().Add(paintWait); ; {
-		img, err := screenshot(ctx, d, keep)
+// awaitPaint takes screenshots until the window is not blank, because rendered content reaches the screen a few frames later.
+func awaitPaint(ctx context.Context, d *display, savePath string) (p paintStats, err error) {
+	for end := time.Now().Add(paintTimeout); ; {
+		img, err := takeScreenshot(ctx, d, savePath)
 		if err != nil {
 			return p, err
 		}
-		p = measure(img)
-		if p.colours >= coloursMin && p.largest <= largestMax {
+		p = measurePaint(img)
+		if p.colours >= minColours && p.dominantShare <= maxDominantShare {
 			return p, nil
 		}
 		if time.Now().After(end) {
-			return p, fmt.Errorf("the window is blank: %d colours, %.1f %% of it is one of them", p.colours, 100*p.largest)
+			return p, fmt.Errorf("the window is blank: %d colours, %.1f %% of it is one of them", p.colours, 100*p.dominantShare)
 		}
-		time.Sleep(pollEvery)
+		time.Sleep(pollInterval)
 	}
 }
 
-func screenshot(ctx context.Context, d *display, keep string) (img image.Image, err error) {
-	file := keep
+func takeScreenshot(ctx context.Context, d *display, savePath string) (img image.Image, err error) {
+	file := savePath
 	if file == "" {
 		dir, err := os.MkdirTemp("", "holdfast-shot-")
 		if err != nil {
@@ -101,8 +101,8 @@ func screenshot(ctx context.Context, d *display, keep string) (img image.Image, 
 	return png.Decode(f)
 }
 
-// measure looks at the window only: the black of the empty display around it does not count.
-func measure(img image.Image) (p paint) {
+// measurePaint counts the colours in a screenshot. It ignores black pixels, which are the empty display around the window.
+func measurePaint(img image.Image) (p paintStats) {
 	count := map[color.Color]int{}
 	total := 0
 	for y := img.Bounds().Min.Y; y < img.Bounds().Max.Y; y++ {
@@ -116,7 +116,7 @@ func measure(img image.Image) (p paint) {
 		}
 	}
 	for _, n := range count {
-		p.largest = max(p.largest, float64(n)/float64(total))
+		p.dominantShare = max(p.dominantShare, float64(n)/float64(total))
 	}
 	p.colours = len(count)
 	return p

@@ -33,21 +33,21 @@ func TestMetricIsReadFromItsOwnBenchmark(t *testing.T) {
 		{"BenchmarkPag", "p50-ms", 0, false},
 	}
 	for _, c := range cases {
-		if got, found := metric(output, c.bench, c.unit); got != c.want || found != c.found {
+		if got, found := parseMetric(output, c.bench, c.unit); got != c.want || found != c.found {
 			t.Errorf("%s %s: %v %v", c.bench, c.unit, got, found)
 		}
 	}
 }
 
-func TestLinesSayValueTargetAndWhetherItIsMet(t *testing.T) {
-	chosen := []figure{
-		{"page", "backend/engine/query", "BenchmarkPage", "p99-ms", same, "ms", 5, false, false},
+func TestReportsShowValueTargetAndWhetherItIsMet(t *testing.T) {
+	chosen := []measurement{
+		{"page", "backend/engine/query", "BenchmarkPage", "p99-ms", unscaled, "ms", 5, false, false},
 		{"page in ns", "backend/engine/query", "BenchmarkPage", "ns/op", nsToMs, "ms", 0.5, false, false},
-		{"floor", "backend/engine/query", "BenchmarkPage", "p99-ms", same, "ms", 5, true, false},
+		{"floor", "backend/engine/query", "BenchmarkPage", "p99-ms", unscaled, "ms", 5, true, false},
 	}
 	runs := 0
 	var out strings.Builder
-	ok := measureAll(context.Background(), chosen, func(context.Context, figure) (string, error) { runs++; return output, nil }, &out)
+	ok := measureAll(context.Background(), chosen, func(context.Context, measurement) (string, error) { runs++; return output, nil }, &out)
 	want := `{"figure":"page","value":3.1,"unit":"ms","target":5,"met":true}
 {"figure":"page in ns","value":0.812345,"unit":"ms","target":0.5,"met":false}
 {"figure":"floor","value":3.1,"unit":"ms","target":5,"met":false}
@@ -58,16 +58,16 @@ func TestLinesSayValueTargetAndWhetherItIsMet(t *testing.T) {
 }
 
 func TestMissingAndFailingBenchmarksAreErrors(t *testing.T) {
-	f := figure{"page", "backend/engine/query", "BenchmarkGone", "p99-ms", same, "ms", 5, false, false}
-	for name, run := range map[string]runner{
-		"missing": func(context.Context, figure) (string, error) { return output, nil },
-		"failing": func(context.Context, figure) (string, error) { return "--- FAIL", errors.New("exit status 1") },
+	m := measurement{"page", "backend/engine/query", "BenchmarkGone", "p99-ms", unscaled, "ms", 5, false, false}
+	for name, run := range map[string]benchmarkRunner{
+		"missing": func(context.Context, measurement) (string, error) { return output, nil },
+		"failing": func(context.Context, measurement) (string, error) { return "--- FAIL", errors.New("exit status 1") },
 	} {
 		var out strings.Builder
-		if measureAll(context.Background(), []figure{f}, run, &out) {
+		if measureAll(context.Background(), []measurement{m}, run, &out) {
 			t.Errorf("%s: passed", name)
 		}
-		var got line
+		var got report
 		if err := json.Unmarshal([]byte(out.String()), &got); err != nil || got.Value != nil || got.Error == "" {
 			t.Errorf("%s: %s %v", name, &out, err)
 		}
@@ -76,28 +76,30 @@ func TestMissingAndFailingBenchmarksAreErrors(t *testing.T) {
 
 func TestTableIsComplete(t *testing.T) {
 	seen := map[string]bool{}
-	for _, f := range figures {
-		if seen[f.name] {
-			t.Errorf("%s stands twice", f.name)
+	for _, m := range measurements {
+		if seen[m.name] {
+			t.Errorf("%s is listed twice", m.name)
 		}
-		seen[f.name] = true
-		if f.metric == "" || f.unit == "" || f.scale <= 0 || f.target <= 0 || !strings.HasPrefix(f.bench, "Benchmark") {
-			t.Errorf("%s is incomplete", f.name)
+		seen[m.name] = true
+		if m.metric == "" || m.unit == "" || m.scale <= 0 || m.target <= 0 || !strings.HasPrefix(m.bench, "Benchmark") {
+			t.Errorf("%s is incomplete", m.name)
 		}
 	}
-	if len(choose(figures, "sync/syncer")) != 3 || len(choose(figures, "")) != len(figures) {
+	if len(filterMeasurements(measurements, "sync/syncer")) != 3 || len(filterMeasurements(measurements, "")) != len(measurements) {
 		t.Error("choosing by package chose others")
 	}
 }
 
-// A real run, over a module of its own.
-func TestGoBenchRunsOneBenchmark(t *testing.T) {
+// This test runs the real go command on a temporary module.
+func TestGoTestRunnerRunsOneBenchmark(t *testing.T) {
 	root := t.TempDir()
 	t.Setenv("GOFLAGS", "")
 	t.Setenv("GOWORK", "off")
 	for path, content := range map[string]string{
-		"go.mod":      "module toy\n\ngo 1.26\n",
-		"a/a_test.go": "package a\n\nimport \"testing\"\n\nfunc BenchmarkOne(b *testing.B) { b.Run(\"x\", func(b *testing.B) { b.ReportMetric(7, \"things\") }) }\nfunc BenchmarkOneMore(b *testing.B) { b.Fatal(\"not asked for\") }\n",
+		"go.mod": "module toy\n\ngo 1.26\n",
+		"a/a_test.go": "package a\n\nimport \"testing\"\n\n" +
+			"func BenchmarkOne(b *testing.B) { b.Run(\"x\", func(b *testing.B) { b.ReportMetric(7, \"things\") }) }\n" +
+			"func BenchmarkOneMore(b *testing.B) { b.Fatal(\"not asked for\") }\n",
 	} {
 		if err := os.MkdirAll(filepath.Dir(filepath.Join(root, path)), 0o755); err != nil {
 			t.Fatal(err)
@@ -106,11 +108,11 @@ func TestGoBenchRunsOneBenchmark(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	text, err := goBench(root)(t.Context(), figure{pkg: "a", bench: "BenchmarkOne/x", once: true})
+	text, err := newGoTestRunner(root)(t.Context(), measurement{pkg: "a", bench: "BenchmarkOne/x", runOnce: true})
 	if err != nil {
 		t.Fatalf("%v: %s", err, text)
 	}
-	if value, found := metric(text, "BenchmarkOne/x", "things"); !found || value != 7 {
+	if value, found := parseMetric(text, "BenchmarkOne/x", "things"); !found || value != 7 {
 		t.Fatalf("got %v %v from %s", value, found, text)
 	}
 }

@@ -12,10 +12,10 @@ import (
 	"strings"
 )
 
-// ownModule is the name of the repository's module, with which those of its tools begin.
-const ownModule = "holdfast"
+// modulePath is the path of the repository's main module. The path of the tools module starts with it too.
+const modulePath = "holdfast"
 
-// goPackage is what go list says of one.
+// goPackage is one package in the output of go list.
 type goPackage struct {
 	Dir                 string
 	Standard            bool
@@ -26,17 +26,17 @@ type goPackage struct {
 	}
 }
 
-// addLinked adds what is linked into a Go program. The program itself says for which system and with which tags it was built.
-func (all libraries) addLinked(root, program string) error {
+// addGoModules adds the modules linked into a Go executable. It reads the target platform and build tags from the executable.
+func (libs libraries) addGoModules(root, program string) error {
 	built, err := buildinfo.ReadFile(program)
 	if err != nil {
 		return fmt.Errorf("%s is no Go program, so build it first (%w)", program, err)
 	}
-	packages, err := packagesOf(root, built)
+	packages, err := listLinkedPackages(root, built)
 	if err != nil {
 		return err
 	}
-	// Not the Root of go list: for a package that Go vendors, that is the program's own version of the module.
+	// The Root field of go list is unsuitable: for a package that Go vendors, it points to the program's own version of that module.
 	goRoot, err := exec.Command("go", "env", "GOROOT").Output()
 	if err != nil {
 		return fmt.Errorf("go env GOROOT fails, so install Go anew (%w)", err)
@@ -50,29 +50,29 @@ func (all libraries) addLinked(root, program string) error {
 			continue
 		}
 		for _, file := range slices.Concat(linked.GoFiles, linked.EmbedFiles) {
-			all.use(name, version, folder, filepath.Join(linked.Dir, file))
+			libs.addFile(name, version, folder, filepath.Join(linked.Dir, file))
 		}
 	}
-	return all.checkNamed(program, built)
+	return libs.verifyAgainstBuildInfo(program, built)
 }
 
-// checkNamed holds what was found in the sources against the program's own list of its modules.
-func (all libraries) checkNamed(program string, built *buildinfo.BuildInfo) error {
-	named := map[string]bool{}
-	for _, one := range all {
-		named[one.name+" "+one.version] = true
+// verifyAgainstBuildInfo returns an error if the executable contains a module version that was not found in the sources.
+func (libs libraries) verifyAgainstBuildInfo(program string, built *buildinfo.BuildInfo) error {
+	known := map[string]bool{}
+	for _, lib := range libs {
+		known[lib.name+" "+lib.version] = true
 	}
 	for _, module := range built.Deps {
-		if !named[module.Path+" "+module.Version] {
+		if !known[module.Path+" "+module.Version] {
 			return fmt.Errorf("%s holds %s %s, which the sources do not use, so build it anew", program, module.Path, module.Version)
 		}
 	}
 	return nil
 }
 
-func packagesOf(root string, built *buildinfo.BuildInfo) ([]goPackage, error) {
+func listLinkedPackages(root string, built *buildinfo.BuildInfo) ([]goPackage, error) {
 	list := exec.Command("go", "list", "-deps", "-json=Dir,Standard,GoFiles,EmbedFiles,Module")
-	list.Dir = filepath.Join(root, strings.TrimPrefix(built.Path, ownModule))
+	list.Dir = filepath.Join(root, strings.TrimPrefix(built.Path, modulePath))
 	list.Env = os.Environ()
 	list.Stderr = os.Stderr
 	for _, setting := range built.Settings {
@@ -83,12 +83,12 @@ func packagesOf(root string, built *buildinfo.BuildInfo) ([]goPackage, error) {
 			list.Env = append(list.Env, setting.Key+"="+setting.Value)
 		}
 	}
-	said, err := list.Output()
+	output, err := list.Output()
 	if err != nil {
-		return nil, fmt.Errorf("go list fails in %s, so mend what it says above (%w)", list.Dir, err)
+		return nil, fmt.Errorf("go list fails in %s, so fix the errors above (%w)", list.Dir, err)
 	}
 	var packages []goPackage
-	for decoder := json.NewDecoder(bytes.NewReader(said)); decoder.More(); {
+	for decoder := json.NewDecoder(bytes.NewReader(output)); decoder.More(); {
 		var next goPackage
 		if err := decoder.Decode(&next); err != nil {
 			return nil, err

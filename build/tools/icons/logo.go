@@ -7,8 +7,8 @@ import (
 	"math"
 )
 
-// canvas is the side of the square that the mark is drawn on.
-const canvas = 512.0
+// canvasSize is the side length of the square on which the logo is drawn.
+const canvasSize = 512.0
 
 type rgb struct{ r, g, b uint8 }
 
@@ -20,7 +20,7 @@ var (
 
 type point struct{ x, y float64 }
 
-// stroke is a line through points with round ends.
+// stroke is a polyline with round caps.
 type stroke struct {
 	width  float64
 	colour rgb
@@ -28,12 +28,13 @@ type stroke struct {
 }
 
 const (
-	margin = 16.0  // around the rounded square
-	corner = 112.0 // its radius
+	margin       = 16.0  // around the rounded square
+	cornerRadius = 112.0 // of the rounded square
 )
 
-// strokes are painted in order over the teal square: the bollard, then two turns of rope with the gap that lifts them off.
-func strokes() []stroke {
+// logoStrokes returns the strokes in painting order: the bollard, then two turns of rope. Each turn has a teal outline that separates it
+// from the bollard.
+func logoStrokes() []stroke {
 	post := []stroke{
 		{112, white, []point{{256, 168}, {256, 364}}},
 		{72, white, []point{{184, 132}, {328, 132}}},
@@ -48,12 +49,14 @@ func strokes() []stroke {
 	return post
 }
 
-func svgBytes() []byte {
+func encodeSVG() []byte {
 	var out bytes.Buffer
-	fmt.Fprintf(&out, "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %g %g\" role=\"img\" aria-label=\"Holdfast\">\n", canvas, canvas)
-	side := canvas - 2*margin
-	fmt.Fprintf(&out, "  <rect x=\"%g\" y=\"%g\" width=\"%g\" height=\"%g\" rx=\"%g\" fill=\"%s\"/>\n", margin, margin, side, side, corner, teal)
-	for _, s := range strokes() {
+	fmt.Fprintf(&out, "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %g %g\" role=\"img\" aria-label=\"Holdfast\">\n",
+		canvasSize, canvasSize)
+	side := canvasSize - 2*margin
+	fmt.Fprintf(&out, "  <rect x=\"%g\" y=\"%g\" width=\"%g\" height=\"%g\" rx=\"%g\" fill=\"%s\"/>\n",
+		margin, margin, side, side, cornerRadius, teal)
+	for _, s := range logoStrokes() {
 		fmt.Fprintf(
 			&out,
 			"  <polyline fill=\"none\" stroke=\"%s\" stroke-width=\"%g\" stroke-linecap=\"round\" stroke-linejoin=\"round\" points=\"",
@@ -74,15 +77,15 @@ func svgBytes() []byte {
 
 func (c rgb) String() string { return fmt.Sprintf("#%02x%02x%02x", c.r, c.g, c.b) }
 
-// samples is how many points along each side of a pixel are looked at.
-const samples = 4
+// samplesPerSide is the number of anti-aliasing samples along each side of a pixel.
+const samplesPerSide = 4
 
-// pixel gives the colour of a square of the canvas with its corner at x, y.
-func pixel(x, y, side float64) color.NRGBA {
+// pixelColour returns the average colour of the square of the canvas whose top left corner is at x, y.
+func pixelColour(x, y, side float64) color.NRGBA {
 	var r, g, b, covered float64
-	for i := range samples {
-		for j := range samples {
-			at := point{x + side*(float64(i)+0.5)/samples, y + side*(float64(j)+0.5)/samples}
+	for i := range samplesPerSide {
+		for j := range samplesPerSide {
+			at := point{x + side*(float64(i)+0.5)/samplesPerSide, y + side*(float64(j)+0.5)/samplesPerSide}
 			if c, inside := colourAt(at); inside {
 				r, g, b, covered = r+float64(c.r), g+float64(c.g), b+float64(c.b), covered+1
 			}
@@ -91,15 +94,15 @@ func pixel(x, y, side float64) color.NRGBA {
 	if covered == 0 {
 		return color.NRGBA{}
 	}
-	return color.NRGBA{uint8(r / covered), uint8(g / covered), uint8(b / covered), uint8(255 * covered / (samples * samples))}
+	return color.NRGBA{uint8(r / covered), uint8(g / covered), uint8(b / covered), uint8(255 * covered / (samplesPerSide * samplesPerSide))}
 }
 
 func colourAt(p point) (c rgb, inside bool) {
-	if !inSquare(p) {
+	if !isInRoundedSquare(p) {
 		return rgb{}, false
 	}
 	c = teal
-	for _, s := range strokes() {
+	for _, s := range logoStrokes() {
 		if s.covers(p) {
 			c = s.colour
 		}
@@ -107,24 +110,24 @@ func colourAt(p point) (c rgb, inside bool) {
 	return c, true
 }
 
-func inSquare(p point) bool {
-	low, high := margin+corner, canvas-margin-corner
+func isInRoundedSquare(p point) bool {
+	low, high := margin+cornerRadius, canvasSize-margin-cornerRadius
 	dx := math.Max(math.Max(low-p.x, p.x-high), 0)
 	dy := math.Max(math.Max(low-p.y, p.y-high), 0)
-	return math.Hypot(dx, dy) <= corner
+	return math.Hypot(dx, dy) <= cornerRadius
 }
 
 func (s stroke) covers(p point) bool {
 	for i := 1; i < len(s.points); i++ {
-		if distance(p, s.points[i-1], s.points[i]) <= s.width/2 {
+		if distanceToSegment(p, s.points[i-1], s.points[i]) <= s.width/2 {
 			return true
 		}
 	}
 	return false
 }
 
-// distance from p to the line between a and b.
-func distance(p, a, b point) float64 {
+// distanceToSegment returns the distance from p to the line segment between a and b.
+func distanceToSegment(p, a, b point) float64 {
 	dx, dy := b.x-a.x, b.y-a.y
 	along := ((p.x-a.x)*dx + (p.y-a.y)*dy) / (dx*dx + dy*dy)
 	along = math.Min(math.Max(along, 0), 1)
