@@ -8,5 +8,5 @@ func (c *Connector) rerouteApprovals(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return c.agree(ctx, drafts...)
+	return c.commit(ctx, drafts...)
 }

@@ -1,5 +1,5 @@
-// Package connector is a node's work with other systems. The leader alone does it, from what is agreed, and keeps in records how far it has come: the next
-// leader goes on from there.
+// Package connector runs a node's integrations with other systems: mail, directories, webhooks and scheduled reports. Only the Raft
+// leader runs them. It works from committed data and stores its progress in records, so that the next leader can continue.
 package connector
 
 import (
@@ -29,11 +29,11 @@ import (
 	peopleservice "holdfast/backend/itsm/people/service"
 )
 
-// Config is what a Connector is made of.
+// Config holds the dependencies of a Connector.
 type Config struct {
 	Services *api.Services
 	Store    *store.Store
-	// CatchUp waits until the lists show all that the store holds.
+	// CatchUp waits until the query tables reflect everything in the store.
 	CatchUp  func(context.Context)
 	Leads    func() bool
 	Identity age.Identity
@@ -42,26 +42,26 @@ type Config struct {
 	PollInterval time.Duration
 }
 
-// Connector is safe for concurrent use.
+// Connector runs the integrations of one node. It is safe for concurrent use.
 type Connector struct {
 	Config
 	desk *desk.Desk
 
-	mu     sync.Mutex
-	book   identity.Book
-	bookOf query.Edition
+	mu           sync.Mutex
+	book         identity.Book
+	bookRevision query.Edition
 
 	receiving sync.Mutex // held while one incoming mail is stored
 }
 
-// New makes one; Run sets it to work.
+// New returns a Connector that is idle until Run is called.
 func New(c Config) *Connector {
 	c.PollInterval = cmp.Or(c.PollInterval, time.Second)
 	return &Connector{Config: c, desk: c.Services.Desk}
 }
 
-// pause is false where ctx ended first.
-func pause(ctx context.Context, length time.Duration) bool {
+// sleep waits for a duration. It returns false if ctx has ended.
+func sleep(ctx context.Context, length time.Duration) bool {
 	select {
 	case <-ctx.Done():
 	case <-time.After(length):
@@ -69,68 +69,72 @@ func pause(ctx context.Context, length time.Duration) bool {
 	return ctx.Err() == nil
 }
 
-// Run works for as long as this node leads, each time that it does, until ctx ends.
+// Run runs the integrations whenever this node is the leader, until ctx ends.
 func (c *Connector) Run(ctx context.Context) {
-	for pause(ctx, c.PollInterval) {
+	for sleep(ctx, c.PollInterval) {
 		if c.Leads() {
-			c.lead(ctx)
+			c.runAsLeader(ctx)
 		}
 	}
 }
 
-func (c *Connector) lead(ctx context.Context) {
-	ctx, resign := context.WithCancel(ctx)
-	crew, news, leavers := &crew{Connector: c}, &dispatcher{Connector: c}, &leavers{Connector: c}
-	defer crew.dismiss()
+// runAsLeader runs all periodic tasks concurrently, until this node loses the leadership or ctx ends.
+func (c *Connector) runAsLeader(ctx context.Context) {
+	ctx, cancel := context.WithCancel(ctx)
+	jobs, dispatch, leavers := &supervisor{Connector: c}, &dispatcher{Connector: c}, &offboarding{Connector: c}
+	defer jobs.stopAll()
 	var running sync.WaitGroup
 	defer running.Wait()
-	defer resign()
-	for _, round := range []func(context.Context) error{
-		crew.muster, c.reseal, leavers.look, c.recordSchedules, c.callOut, news.follow, c.issueReports,
-		c.whenChanged(c.followAccess, governance.KindGrant, governance.KindCampaign, identity.Person),
+	defer cancel()
+	for _, task := range []func(context.Context) error{
+		jobs.reconcileJobs, c.reencryptSecrets, leavers.createChecklists, c.recordSchedules, c.pageOnCall, dispatch.dispatchNewCommits, c.issueReports,
+		c.whenChanged(c.applyAccessRules, governance.KindGrant, governance.KindCampaign, identity.Person),
 		c.whenChanged(c.rerouteApprovals, identity.Person, identity.Team, catalog.Service, asset.Asset, governance.KindRight),
-		c.whenChanged(c.noteControls, governance.KindControl, governance.KindEvidence),
+		c.whenChanged(c.recordControlResults, governance.KindControl, governance.KindEvidence),
 	} {
-		running.Go(func() { c.repeat(ctx, round) })
+		running.Go(func() { c.repeat(ctx, task) })
 	}
-	for c.Leads() && pause(ctx, c.PollInterval) {
+	for c.Leads() && sleep(ctx, c.PollInterval) {
 	}
 }
 
-func (c *Connector) repeat(ctx context.Context, round func(context.Context) error) {
-	for wait := time.Duration(0); pause(ctx, wait); {
+// repeat runs a task once every poll interval until ctx ends. After a failure it waits for retryMax.
+func (c *Connector) repeat(ctx context.Context, task func(context.Context) error) {
+	for wait := time.Duration(0); sleep(ctx, wait); {
 		c.CatchUp(ctx)
 		wait = c.PollInterval
-		if err := round(ctx); err != nil && ctx.Err() == nil {
+		if err := task(ctx); err != nil && ctx.Err() == nil {
 			c.Log.Error("mails, calls or checklists are held up; it is tried again", "error", err)
 			wait = retryMax
 		}
 	}
 }
 
+// recordSchedules commits the on-call schedule updates that are due.
 func (c *Connector) recordSchedules(ctx context.Context) error {
 	drafts, err := peopleservice.RotaUpdates(c.desk, c.Services.Now())
 	if err != nil {
 		return err
 	}
-	return c.agree(ctx, drafts...)
+	return c.commit(ctx, drafts...)
 }
 
-func (c *Connector) callOut(ctx context.Context) error {
+// pageOnCall commits the edits that page the people who are on call.
+func (c *Connector) pageOnCall(ctx context.Context) error {
 	drafts, err := peopleservice.PagingEdits(c.desk, c.Services.Now())
 	if err != nil {
 		return err
 	}
-	return c.agree(ctx, drafts...)
+	return c.commit(ctx, drafts...)
 }
 
-// Write makes edits durable, and waits until the lists show them.
+// Write stores edits durably and waits until the query tables show them.
 func (c *Connector) Write(ctx context.Context, drafts ...record.Draft) (ids []record.EditID, err error) {
 	defer c.CatchUp(ctx)
 	return c.append(ctx, drafts)
 }
 
-// append writes also when ctx is over: what a server has taken has to be noted.
+// append stores edits even if ctx has ended, because a delivery that a server has accepted must be recorded.
 func (c *Connector) append(ctx context.Context, drafts []record.Draft) (ids []record.EditID, err error) {
 	for batch := range slices.Chunk(drafts, limit.BatchEdits) {
 		more, err := c.Store.Append(context.WithoutCancel(ctx), batch...)
@@ -142,7 +146,7 @@ func (c *Connector) append(ctx context.Context, drafts []record.Draft) (ids []re
 	return ids, nil
 }
 
-// Await returns once edits are decided and listed, or ctx ends.
+// Await returns when the leader has decided the edits and the query tables show the result, or when ctx ends.
 func (c *Connector) Await(ctx context.Context, ids []record.EditID) error {
 	if len(ids) == 0 {
 		return nil
@@ -163,7 +167,8 @@ func (c *Connector) Await(ctx context.Context, ids []record.EditID) error {
 	return ctx.Err()
 }
 
-func (c *Connector) agree(ctx context.Context, drafts ...record.Draft) error {
+// commit stores edits and waits until the leader has decided them.
+func (c *Connector) commit(ctx context.Context, drafts ...record.Draft) error {
 	ids, err := c.append(ctx, drafts)
 	if err != nil {
 		return err
@@ -171,7 +176,8 @@ func (c *Connector) agree(ctx context.Context, drafts ...record.Draft) error {
 	return c.Await(ctx, ids)
 }
 
-func (c *Connector) keep(ctx context.Context, all ...desk.Creation) error {
+// upsert creates or updates records so that they have the given fields, and waits until that is decided.
+func (c *Connector) upsert(ctx context.Context, all ...desk.Creation) error {
 	var drafts []record.Draft
 	for _, one := range all {
 		more, err := c.desk.Keeping(one)
@@ -180,37 +186,37 @@ func (c *Connector) keep(ctx context.Context, all ...desk.Creation) error {
 		}
 		drafts = append(drafts, more...)
 	}
-	return c.agree(ctx, drafts...)
+	return c.commit(ctx, drafts...)
 }
 
 func (c *Connector) peopleRevision() query.Edition {
 	return c.Services.Tables.For(identity.Person).Edition()
 }
 
-// Book gives all people as they are agreed. Nobody may change it.
+// AddressBook returns an index of all people as committed. Callers must not modify it.
 func (c *Connector) Book() (identity.Book, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if now := c.peopleRevision(); now != c.bookOf {
-		shelf := c.desk.AgreedShelf()
-		all := shelf.All(identity.Person, nil)
-		if shelf.Err() != nil {
-			return nil, shelf.Err()
+	if now := c.peopleRevision(); now != c.bookRevision {
+		records := c.desk.AgreedShelf()
+		all := records.All(identity.Person, nil)
+		if records.Err() != nil {
+			return nil, records.Err()
 		}
-		c.book, c.bookOf = identity.NewBook(all), now
+		c.book, c.bookRevision = identity.NewBook(all), now
 	}
 	return c.book, nil
 }
 
-// SiteFor gives the code of the site whose tickets a connection makes: the one that it names, or the first of the organisation.
-func (c *Connector) SiteFor(shelf *desk.Shelf, of *record.State) string {
-	if site := cmp.Or(shelf.One(of.Ref(connection.FieldSite)), cmp.Or(shelf.All(identity.Site, nil)...)); site != nil {
+// SiteFor returns the code of the site in which a connection creates tickets: the site that it names, or else the organisation's first.
+func (c *Connector) SiteFor(records *desk.Shelf, of *record.State) string {
+	if site := cmp.Or(records.One(of.Ref(connection.FieldSite)), cmp.Or(records.All(identity.Site, nil)...)); site != nil {
 		return cmp.Or(site.Text(identity.FieldCode), c.Services.Actor.Site)
 	}
 	return c.Services.Actor.Site
 }
 
-// StoreFile puts content among the attached files. Those of one edit keep their order by their ids.
+// StoreFile stores the content of an attachment. Attachment ids are time-ordered, so the files of one edit keep their order.
 func (c *Connector) StoreFile(ctx context.Context, name, media string, content io.Reader) (attachment.File, error) {
 	blob, size, err := c.Store.Blobs().Put(ctx, content)
 	return attachment.File{ID: uuid.Must(uuid.NewV7()), Blob: blob, Size: size, Name: attachment.Name(name), Media: attachment.Media(media)}, err

@@ -11,12 +11,12 @@ import (
 	"holdfast/backend/itsm/integration/connection"
 )
 
-// waiting gives the job's deliveries whose time has come, oldest first. Changing the connection tries all at once.
-func (j *job) waiting(shelf *desk.Shelf) (due []*record.State) {
+// dueDeliveries returns the job's deliveries that are due, oldest first. Editing the connection makes all waiting ones due.
+func (j *job) dueDeliveries(records *desk.Shelf) (due []*record.State) {
 	seen := j.desk.Shelf()
-	for _, one := range shelf.All(connection.KindDelivery, connection.WaitingAt(j.of.ID)) {
-		timely := !one.Time(connection.FieldNextTry).After(j.Services.Now()) || one.Changed.At.Time().Before(j.changed.Time())
-		// What this node noted just before it was killed may not be agreed yet.
+	for _, one := range records.All(connection.KindDelivery, connection.WaitingAt(j.connection.ID)) {
+		timely := !one.Time(connection.FieldNextTry).After(j.Services.Now()) || one.Changed.At.Time().Before(j.configuredAt.Time())
+		// A result that this node recorded just before it was killed may not be committed yet.
 		if view := seen.One(one.ID); timely && view != nil && view.Pending == 0 && view.Changed == one.Changed && one.Text(connection.FieldStanding) == connection.Waiting {
 			due = append(due, one)
 		}
@@ -24,37 +24,38 @@ func (j *job) waiting(shelf *desk.Shelf) (due []*record.State) {
 	return due
 }
 
-// settle notes what became of deliveries.
-func (j *job) settle(ctx context.Context, deliveries []*record.State, standing string, answer any, next time.Time) error {
+// recordAttempt stores the status and the server's response on deliveries, and counts the attempt.
+func (j *job) recordAttempt(ctx context.Context, deliveries []*record.State, status string, answer any, next time.Time) error {
 	var notes []desk.Creation
 	for _, one := range deliveries {
 		fields := map[string]record.Value{
-			connection.FieldStanding: record.Text(standing), connection.FieldAnswer: j.answer(answer), connection.FieldNextTry: nil,
+			connection.FieldStanding: record.Text(status), connection.FieldAnswer: j.sanitiseResponse(answer), connection.FieldNextTry: nil,
 			connection.FieldTries: record.Integer(one.Integer(connection.FieldTries) + 1),
 		}
-		if standing == connection.Waiting {
+		if status == connection.Waiting {
 			fields[connection.FieldNextTry] = record.Instant(clock.At(next))
 		}
 		notes = append(notes, desk.Creation{ID: one.ID, Fields: fields})
 	}
-	return j.keep(ctx, notes...)
+	return j.upsert(ctx, notes...)
 }
 
-// putOff notes a refusal, and reports whether it was the last try.
-func (j *job) putOff(ctx context.Context, deliveries []*record.State, refusal *remote.Refusal) (failed bool, err error) {
+// scheduleRetry records a rejection and schedules the next attempt. It reports whether the deliveries have failed permanently instead.
+func (j *job) scheduleRetry(ctx context.Context, deliveries []*record.State, rejection *remote.Refusal) (failed bool, err error) {
 	wait, again := connection.Backoff(deliveries[0].Integer(connection.FieldTries) + 1)
-	if refusal.Final || !again {
-		return true, j.settle(ctx, deliveries, connection.Failed, refusal, time.Time{})
+	if rejection.Final || !again {
+		return true, j.recordAttempt(ctx, deliveries, connection.Failed, rejection, time.Time{})
 	}
-	return false, j.settle(ctx, deliveries, connection.Waiting, refusal, j.Services.Now().Add(max(wait, refusal.After)))
+	return false, j.recordAttempt(ctx, deliveries, connection.Waiting, rejection, j.Services.Now().Add(max(wait, rejection.After)))
 }
 
-// graceTime lets a delivery end that is under way when the node stops. Cut off, it would go out again.
-const graceTime = 3 * time.Second
+// shutdownGrace is how long a delivery in progress may continue when the node stops. An interrupted one would be sent again.
+const shutdownGrace = 3 * time.Second
 
-func withGrace(ctx context.Context) (context.Context, context.CancelFunc) {
+// withShutdownGrace returns a context that ends shutdownGrace after ctx does.
+func withShutdownGrace(ctx context.Context) (context.Context, context.CancelFunc) {
 	lasting, end := context.WithCancel(context.WithoutCancel(ctx))
-	release := context.AfterFunc(ctx, func() { time.AfterFunc(graceTime, end) })
+	release := context.AfterFunc(ctx, func() { time.AfterFunc(shutdownGrace, end) })
 	return lasting, func() {
 		release()
 		end()

@@ -22,23 +22,25 @@ import (
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
-// dispatcher reads the agreed log and notes a delivery for each mail and call that follows from it. Their ids follow from the edit, so reading twice does no harm.
+// dispatcher reads the committed log and creates a delivery record for each mail and webhook call that an edit triggers. Delivery ids
+// are derived from the edit, so reading the log twice creates no duplicates.
 type dispatcher struct {
 	*Connector
-	next map[record.Space]uint64 // the commit to read
+	next map[record.Space]uint64 // the next commit to read in each space
 }
 
-const logBytes = 256 << 10
+const logBatchBytes = 256 << 10
 
-// silent are the actions that tell nobody anything: what they bring is no news.
-var silent = []string{desk.ActionImport, desk.ActionArrive, desk.ActionFollow, desk.ActionKeep}
+// silentActions are the actions that trigger no notifications.
+var silentActions = []string{desk.ActionImport, desk.ActionArrive, desk.ActionFollow, desk.ActionKeep}
 
-// Senders gives the mailboxes that can send, oldest first.
+// OutgoingMailboxes returns the mailboxes that can send, oldest first.
 func Senders(shelf *desk.Shelf) []*record.State {
 	return slices.DeleteFunc(shelf.All(connection.KindMailbox, nil), func(one *record.State) bool { return !slices.Contains(connection.Jobs(one), connection.Out) })
 }
 
-func (d *dispatcher) follow(ctx context.Context) error {
+// dispatchNewCommits processes the unread commits of all spaces.
+func (d *dispatcher) dispatchNewCommits(ctx context.Context) error {
 	shelf := d.desk.AgreedShelf()
 	outlets := append(Senders(shelf), shelf.All(connection.KindWebhook, nil)...)
 	if d.next == nil || len(outlets) == 0 {
@@ -46,7 +48,7 @@ func (d *dispatcher) follow(ctx context.Context) error {
 	}
 	for _, frontier := range d.Store.Frontiers() {
 		for len(outlets) > 0 && d.next[frontier.Space] <= frontier.Commit && ctx.Err() == nil {
-			if err := d.readOn(ctx, frontier.Space, outlets); err != nil {
+			if err := d.readBatch(ctx, frontier.Space, outlets); err != nil {
 				delete(d.next, frontier.Space)
 				return err
 			}
@@ -55,110 +57,115 @@ func (d *dispatcher) follow(ctx context.Context) error {
 	return shelf.Err()
 }
 
-func (d *dispatcher) readOn(ctx context.Context, space record.Space, outlets []*record.State) (err error) {
-	mark := connection.ProgressOf(uuid.Nil, string(space))
-	marked := connection.PositionIn[clock.Stamp](d.desk.Shelf().One(mark))
+// readBatch processes the next commits of a space and saves its position at most once a minute. The first call for a space only finds
+// where to start.
+func (d *dispatcher) readBatch(ctx context.Context, space record.Space, outlets []*record.State) (err error) {
+	progressID := connection.ProgressOf(uuid.Nil, string(space))
+	savedPosition := connection.PositionIn[clock.Stamp](d.desk.Shelf().One(progressID))
 	if d.next[space] == 0 {
 		oldest := slices.MinFunc(outlets, func(a, b *record.State) int { return cmp.Compare(a.Created.At, b.Created.At) })
-		// A mailbox that only read for a year does not send that year's replies.
-		d.next[space], err = d.Store.LogSince(space, max(marked, clock.At(oldest.Created.At.Time()), clock.At(d.Services.Now().Add(-staleNews))))
+		// A mailbox that only received mail for a year must not send that year's replies now.
+		d.next[space], err = d.Store.LogSince(space, max(savedPosition, clock.At(oldest.Created.At.Time()), clock.At(d.Services.Now().Add(-lookbackMax))))
 		return err
 	}
-	commits, err := d.Store.Steps(space, d.next[space], logBytes)
+	commits, err := d.Store.Steps(space, d.next[space], logBatchBytes)
 	if err != nil || len(commits) == 0 {
 		return cmp.Or(err, io.ErrNoProgress)
 	}
 	d.CatchUp(ctx)
-	news := &news{Connector: d.Connector, shelf: d.desk.AgreedShelf(), outlets: outlets}
+	batch := &deliveryBatch{Connector: d.Connector, records: d.desk.AgreedShelf(), outgoing: outlets}
 	for i := range commits {
-		news.read(&commits[i])
+		batch.addCommit(&commits[i])
 	}
-	if err := cmp.Or(news.shelf.Err(), d.agree(ctx, news.drafts...), news.err); err != nil {
+	if err := cmp.Or(batch.records.Err(), d.commit(ctx, batch.drafts...), batch.err); err != nil {
 		return err
 	}
 	d.next[space] += uint64(len(commits))
-	if at := commits[len(commits)-1].Time; news.any && at.Time().Sub(marked.Time()) > time.Minute {
-		return d.keep(ctx, desk.Creation{ID: mark, Kind: connection.KindProgress, Fields: map[string]record.Value{connection.FieldPosition: connection.Position(at)}})
+	if at := commits[len(commits)-1].Time; batch.hasRelevantEdits && at.Time().Sub(savedPosition.Time()) > time.Minute {
+		return d.upsert(ctx, desk.Creation{ID: progressID, Kind: connection.KindProgress, Fields: map[string]record.Value{connection.FieldPosition: connection.Position(at)}})
 	}
 	return nil
 }
 
-// staleNews is how far back the log is read at most.
-const staleNews = 7 * 24 * time.Hour
+// lookbackMax is how far back the log is read at most.
+const lookbackMax = 7 * 24 * time.Hour
 
-// news are the deliveries that follow from some commits.
-type news struct {
+// deliveryBatch collects the deliveries that a run of commits triggers.
+type deliveryBatch struct {
 	*Connector
-	shelf   *desk.Shelf
-	outlets []*record.State
-	drafts  []record.Draft
-	any     bool
-	err     error
+	records          *desk.Shelf
+	outgoing         []*record.State
+	drafts           []record.Draft
+	hasRelevantEdits bool
+	err              error
 }
 
-func (n *news) read(commit *store.Commit) {
+func (n *deliveryBatch) addCommit(commit *store.Commit) {
 	var outcome record.Outcome
 	edit, err := record.Open(commit.Sealed)
-	if commit.Redacted || err != nil || slices.Contains(silent, edit.Action) || record.DecodeOutcome(commit.Outcome, &outcome) != nil {
+	if commit.Redacted || err != nil || slices.Contains(silentActions, edit.Action) || record.DecodeOutcome(commit.Outcome, &outcome) != nil {
 		return
 	}
-	n.any = true
-	outlets := slices.DeleteFunc(slices.Clone(n.outlets), func(one *record.State) bool { return commit.Time.Time().Before(one.Created.At.Time()) })
+	n.hasRelevantEdits = true
+	outlets := slices.DeleteFunc(slices.Clone(n.outgoing), func(one *record.State) bool { return commit.Time.Time().Before(one.Created.At.Time()) })
 	for _, id := range outcome.Records() {
-		state := n.shelf.One(id)
+		state := n.records.One(id)
 		if state == nil || n.desk.Kinds().Has(state.Kind, trait.Clerical) {
 			continue
 		}
 		for _, hook := range outlets {
-			if hook.Kind == connection.KindWebhook && n.hears(hook, state.Kind) {
-				n.deliver(hook, state, uuid.NewSHA1(state.ID, []byte(hook.ID.String()+edit.ID.String())), record.ID{}, happeningOf(state, edit, &outcome))
+			if hook.Kind == connection.KindWebhook && n.isSubscribed(hook, state.Kind) {
+				n.addDelivery(hook, state, uuid.NewSHA1(state.ID, []byte(hook.ID.String()+edit.ID.String())), record.ID{}, webhookPayload(state, edit, &outcome))
 			}
 		}
-		n.mailNotices(state, edit.ID, outlets)
+		n.addMailDeliveries(state, edit.ID, outlets)
 	}
 }
 
-// mailNotices notes the mails that follow from an edit of a record. People who follow it through a merged ticket get theirs about that
-// ticket, so that they see only their own number, title and thread.
-func (n *news) mailNotices(state *record.State, edit record.EditID, outlets []*record.State) {
-	told := map[string]bool{}
-	for _, about := range append([]*record.State{state}, ticketservice.MergedTickets(n.shelf, state)...) {
-		for _, one := range peopleservice.Notices(n.shelf, about) {
-			if one.Edit == edit && one.Source == state.ID && !told[one.Topic()] && n.mails(&one, about) {
-				told[one.Topic()] = true
-				n.deliver(n.mailboxFor(about, outlets), about, uuid.NewSHA1(state.ID, []byte(one.Person.String()+one.Key())), one.Person, one.Key())
+// addMailDeliveries adds the mails that an edit of a record triggers. People who follow the record through a merged ticket are mailed
+// about that ticket, so that they see only their own number, title and thread.
+func (n *deliveryBatch) addMailDeliveries(state *record.State, edit record.EditID, outlets []*record.State) {
+	notified := map[string]bool{}
+	for _, about := range append([]*record.State{state}, ticketservice.MergedTickets(n.records, state)...) {
+		for _, one := range peopleservice.Notices(n.records, about) {
+			if one.Edit == edit && one.Source == state.ID && !notified[one.Topic()] && n.shouldMail(&one, about) {
+				notified[one.Topic()] = true
+				n.addDelivery(n.mailboxFor(about, outlets), about, uuid.NewSHA1(state.ID, []byte(one.Person.String()+one.Key())), one.Person, one.Key())
 			}
 		}
 	}
 }
 
-func (n *news) hears(hook *record.State, name string) bool {
+// isSubscribed reports whether a webhook wants events for a kind. A webhook that lists no kinds gets those of tickets.
+func (n *deliveryBatch) isSubscribed(hook *record.State, name string) bool {
 	kind, known := n.desk.Kinds().Kind(name)
 	wanted := hook.Texts(connection.FieldKinds)
 	return len(wanted) == 0 && ticket.Is(name) || known && slices.ContainsFunc(wanted, func(word string) bool { return connection.Means(word, kind) })
 }
 
-func (n *news) mails(one *notification.Notice, about *record.State) bool {
-	person := n.desk.Shelf().One(one.Person) // a new sender may be agreed a moment after their ticket
+// shouldMail reports whether a notice is sent by mail, considering the recipient's address and preferences.
+func (n *deliveryBatch) shouldMail(one *notification.Notice, about *record.State) bool {
+	person := n.desk.Shelf().One(one.Person) // a new sender may be committed a moment after their ticket
 	switch {
 	case identity.Address(person) == "" || !notification.WishesOf(person).Wants(notification.ByMail, one.Category()):
 		return false
 	case one.Occasion == notification.Receipt:
-		first := cmp.Or(n.shelf.Naming(connection.KindMail, connection.FieldAbout, about.ID)...)
+		first := cmp.Or(n.records.Naming(connection.KindMail, connection.FieldAbout, about.ID)...)
 		return first == nil || first.Created.Edit != about.Created.Edit || !first.Shown(connection.FieldNoReceipt).AsFlag()
 	}
 	return !one.Mailed && one.Occasion != notification.Mention || n.desk.IsAgent(one.Person)
 }
 
-// mailboxFor gives the one by which a record's mail came, else its team's, its site's, or the oldest; nil: there is none.
-func (n *news) mailboxFor(about *record.State, outlets []*record.State) *record.State {
-	first := cmp.Or(n.shelf.Naming(connection.KindMail, connection.FieldAbout, about.ID)...)
+// mailboxFor chooses the mailbox to send from: the one that received the record's first mail, else its team's, its site's, or the
+// oldest. It returns nil if there is none.
+func (n *deliveryBatch) mailboxFor(about *record.State, outlets []*record.State) *record.State {
+	first := cmp.Or(n.records.Naming(connection.KindMail, connection.FieldAbout, about.ID)...)
 	for _, fits := range []func(*record.State) bool{
 		func(one *record.State) bool { return first != nil && first.Ref(connection.FieldConnection) == one.ID },
 		func(one *record.State) bool {
 			return one.Ref(trait.FieldTeam) != (record.ID{}) && one.Ref(trait.FieldTeam) == about.Ref(trait.FieldTeam)
 		},
-		func(one *record.State) bool { return n.SiteFor(n.shelf, one) == about.Space.Site() },
+		func(one *record.State) bool { return n.SiteFor(n.records, one) == about.Space.Site() },
 		func(*record.State) bool { return true },
 	} {
 		if at := slices.IndexFunc(outlets, func(one *record.State) bool { return one.Kind == connection.KindMailbox && fits(one) }); at >= 0 {
@@ -168,14 +175,15 @@ func (n *news) mailboxFor(about *record.State, outlets []*record.State) *record.
 	return nil
 }
 
-func (n *news) deliver(by, about *record.State, id, to record.ID, tells string) {
-	if by == nil || n.shelf.One(id) != nil || notification.OccasionIn(tells) == notification.Survey && by.Shown(connection.FieldNoSurveys).AsFlag() {
+// addDelivery drafts a delivery through the connection by, unless it exists already or is a survey that the connection does not send.
+func (n *deliveryBatch) addDelivery(by, about *record.State, id, to record.ID, payload string) {
+	if by == nil || n.records.One(id) != nil || notification.OccasionIn(payload) == notification.Survey && by.Shown(connection.FieldNoSurveys).AsFlag() {
 		return
 	}
 	draft, _, err := n.desk.DraftOf(desk.Actor{Site: n.Services.Actor.Site}, desk.Creation{
 		ID: id, Kind: connection.KindDelivery, Site: about.Space.Site(), Action: desk.ActionKeep, Fields: map[string]record.Value{
 			trait.FieldTitle: about.Shown(trait.FieldNumber), connection.FieldConnection: record.Ref(by.ID), connection.FieldAbout: record.Ref(about.ID),
-			connection.FieldRecipient: record.Ref(to), connection.FieldTells: record.Text(tells), connection.FieldStanding: record.Text(connection.Waiting),
+			connection.FieldRecipient: record.Ref(to), connection.FieldTells: record.Text(payload), connection.FieldStanding: record.Text(connection.Waiting),
 		},
 	})
 	if n.err = cmp.Or(n.err, err); err == nil {

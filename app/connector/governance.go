@@ -12,11 +12,13 @@ import (
 	governanceservice "holdfast/backend/itsm/governance/service"
 )
 
-// governedEvery is how soon what hangs on the day or on figures is noticed. In every zone a day begins on such a quarter of an hour.
-const governedEvery = 15 * time.Minute
+// governanceInterval is how soon conditions that depend on the date or on metrics are noticed. In every time zone, days start on a
+// quarter of an hour.
+const governanceInterval = 15 * time.Minute
 
-// whenChanged gives a round that runs when records of some kinds have changed, and otherwise each governedEvery.
-func (c *Connector) whenChanged(round func(context.Context) error, kinds ...string) func(context.Context) error {
+// whenChanged wraps a task so that it only runs when records of the given kinds have changed, and otherwise once every
+// governanceInterval.
+func (c *Connector) whenChanged(task func(context.Context) error, kinds ...string) func(context.Context) error {
 	var seen []query.Edition
 	var ran time.Time
 	return func(ctx context.Context) error {
@@ -24,11 +26,11 @@ func (c *Connector) whenChanged(round func(context.Context) error, kinds ...stri
 		for _, kind := range kinds {
 			editions = append(editions, c.Services.Tables.For(kind).Edition())
 		}
-		now := c.Services.Now().Truncate(governedEvery)
+		now := c.Services.Now().Truncate(governanceInterval)
 		if now.Equal(ran) && slices.Equal(editions, seen) {
 			return nil
 		}
-		if err := round(ctx); err != nil {
+		if err := task(ctx); err != nil {
 			return err
 		}
 		seen, ran = editions, now
@@ -36,24 +38,25 @@ func (c *Connector) whenChanged(round func(context.Context) error, kinds ...stri
 	}
 }
 
-func (c *Connector) followAccess(ctx context.Context) error {
+// applyAccessRules commits the edits that access grants and review campaigns currently require.
+func (c *Connector) applyAccessRules(ctx context.Context) error {
 	drafts, err := governanceservice.AccessEdits(c.desk, c.SiteFor(c.desk.AgreedShelf(), &record.State{}), c.Services.Now())
 	if err != nil {
 		return err
 	}
 	for batch := range slices.Chunk(drafts, limit.BatchEdits) {
-		if err := c.agree(ctx, batch...); err != nil {
+		if err := c.commit(ctx, batch...); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// noteControls writes down when a control begins or ceases to hold, which tells later when it last did.
-func (c *Connector) noteControls(ctx context.Context) error {
+// recordControlResults records when a control becomes effective or ineffective, so that reports can show when it last was effective.
+func (c *Connector) recordControlResults(ctx context.Context) error {
 	turned, err := governanceapi.TurnedControls(ctx, c.Services)
 	if err != nil || len(turned) == 0 {
 		return err
 	}
-	return c.keep(ctx, turned...)
+	return c.upsert(ctx, turned...)
 }

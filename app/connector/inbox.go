@@ -20,9 +20,9 @@ import (
 )
 
 const (
-	pollTime    = time.Minute
-	mailsAtOnce = 100
-	// firstRetry is how soon a message that could not be read is tried again. Later pauses grow up to pollTime.
+	inboxPollInterval = time.Minute
+	mailBatchSize     = 100
+	// firstRetry is how soon a message that could not be read is tried again. Later pauses grow up to inboxPollInterval.
 	firstRetry = 2 * time.Second
 )
 
@@ -33,7 +33,7 @@ const unreadableMail = "" +
 // keeps cutting them.
 type mailReader struct {
 	*job
-	mark remote.Bookmark
+	bookmark remote.Bookmark
 	// unmarked holds the messages that have been taken in, but are not marked as read yet.
 	unmarked map[imap.UID]bool
 	// unreadable describes, for an administrator, the messages that have failed more than once.
@@ -44,8 +44,8 @@ func newMailReader(j *job) *mailReader {
 	return &mailReader{job: j, unmarked: map[imap.UID]bool{}, unreadable: map[imap.UID]string{}}
 }
 
-func (r *mailReader) work(ctx context.Context) error {
-	account, err := r.account(r.of)
+func (r *mailReader) run(ctx context.Context) error {
+	account, err := r.account(r.connection)
 	if err != nil {
 		return err
 	}
@@ -54,13 +54,13 @@ func (r *mailReader) work(ctx context.Context) error {
 		return err
 	}
 	defer inbox.Close()
-	for retry := firstRetry; ; retry = min(2*retry, pollTime) {
+	for retry := firstRetry; ; retry = min(2*retry, inboxPollInterval) {
 		if err := r.readFolder(ctx, inbox); err != nil {
 			return err
 		}
 		wait := retry
-		if len(r.mark.Retry) == 0 {
-			wait, retry = pollTime, firstRetry/2
+		if len(r.bookmark.Retry) == 0 {
+			wait, retry = inboxPollInterval, firstRetry/2
 		}
 		if err := inbox.Wait(wait); err != nil {
 			return err
@@ -68,10 +68,10 @@ func (r *mailReader) work(ctx context.Context) error {
 	}
 }
 
-// readFolder takes in new messages first and those that failed before last, because a damaged one may end the connection.
+// readFolder imports new messages first and those that failed before last, because a damaged one may end the connection.
 func (r *mailReader) readFolder(ctx context.Context, inbox *remote.Inbox) error {
 	start := inbox.Resume(connection.PositionIn[remote.Bookmark](r.progress()))
-	if start.Validity != r.mark.Validity { // the server has renumbered the folder
+	if start.Validity != r.bookmark.Validity { // the server has renumbered the folder
 		clear(r.unmarked)
 		clear(r.unreadable)
 	}
@@ -79,22 +79,22 @@ func (r *mailReader) readFolder(ctx context.Context, inbox *remote.Inbox) error 
 	if err != nil {
 		return err
 	}
-	r.mark, r.mark.Retry = start, end.Retry
+	r.bookmark, r.bookmark.Retry = start, end.Retry
 	for _, mails := range [][]imap.UID{fresh, end.Retry} {
-		for batch := range slices.Chunk(mails, mailsAtOnce) {
-			if err := r.takeMails(ctx, inbox, batch); err != nil {
+		for batch := range slices.Chunk(mails, mailBatchSize) {
+			if err := r.receiveBatch(ctx, inbox, batch); err != nil {
 				return err
 			}
 		}
 	}
-	maps.DeleteFunc(r.unreadable, func(uid imap.UID, _ string) bool { return !slices.Contains(r.mark.Retry, uid) })
+	maps.DeleteFunc(r.unreadable, func(uid imap.UID, _ string) bool { return !slices.Contains(r.bookmark.Retry, uid) })
 	if len(r.unreadable) == 0 {
-		return r.works(ctx, r.mark)
+		return r.reportSuccess(ctx, r.bookmark)
 	}
-	r.worked = true
-	return r.note(ctx, map[string]record.Value{
-		connection.FieldTrouble: record.Text(unreadableMail), connection.FieldAnswer: r.answer(r.unreadableList()),
-		connection.FieldPosition: connection.Position(r.mark),
+	r.succeeded = true
+	return r.updateProgress(ctx, map[string]record.Value{
+		connection.FieldTrouble: record.Text(unreadableMail), connection.FieldAnswer: r.sanitiseResponse(r.unreadableList()),
+		connection.FieldPosition: connection.Position(r.bookmark),
 	})
 }
 
@@ -102,10 +102,10 @@ func (r *mailReader) unreadableList() string {
 	return strings.Join(slices.Sorted(maps.Values(r.unreadable)), "; ")
 }
 
-// takeMails moves the bookmark and marks messages as read only once what they became is committed.
-func (r *mailReader) takeMails(ctx context.Context, inbox *remote.Inbox, mails []imap.UID) (err error) {
-	shelf := r.desk.AgreedShelf()
-	arrival := integrationservice.Arrival{Mailbox: r.of, Site: r.SiteFor(shelf, r.of), Own: ownAddresses(shelf), Numbered: r.Services.Numbered}
+// receiveBatch imports messages. It moves the bookmark and marks them as read only once the resulting edits are committed.
+func (r *mailReader) receiveBatch(ctx context.Context, inbox *remote.Inbox, mails []imap.UID) (err error) {
+	records := r.desk.AgreedShelf()
+	arrival := integrationservice.Arrival{Mailbox: r.connection, Site: r.SiteFor(records, r.connection), Own: ownAddresses(records), Numbered: r.Services.Numbered}
 	if arrival.Book, err = r.Book(); err != nil {
 		return err
 	}
@@ -113,10 +113,10 @@ func (r *mailReader) takeMails(ctx context.Context, inbox *remote.Inbox, mails [
 	var taken []imap.UID
 	var interrupted error
 	for _, uid := range mails {
-		ids, err := r.takeOne(ctx, inbox, arrival, uid)
+		ids, err := r.fetchAndReceive(ctx, inbox, arrival, uid)
 		if err == nil {
 			written, taken = append(written, ids...), append(taken, uid)
-			r.mark.Done(uid)
+			r.bookmark.Done(uid)
 		} else if interrupted = r.postpone(uid, err); interrupted != nil {
 			break
 		}
@@ -130,22 +130,22 @@ func (r *mailReader) takeMails(ctx context.Context, inbox *remote.Inbox, mails [
 	if interrupted == nil {
 		return nil
 	}
-	return cmp.Or(r.note(ctx, map[string]record.Value{connection.FieldPosition: connection.Position(r.mark)}), interrupted)
+	return cmp.Or(r.updateProgress(ctx, map[string]record.Value{connection.FieldPosition: connection.Position(r.bookmark)}), interrupted)
 }
 
-func (r *mailReader) takeOne(ctx context.Context, inbox *remote.Inbox, arrival integrationservice.Arrival, uid imap.UID) ([]record.EditID, error) {
+func (r *mailReader) fetchAndReceive(ctx context.Context, inbox *remote.Inbox, arrival integrationservice.Arrival, uid imap.UID) ([]record.EditID, error) {
 	if r.unmarked[uid] {
 		return nil, nil
 	}
 	name := ""
-	retried := slices.Contains(r.mark.Retry, uid) && r.unreadable[uid] == ""
+	retried := slices.Contains(r.bookmark.Retry, uid) && r.unreadable[uid] == ""
 	if retried {
 		name = inbox.Describe(uid) // beforehand, as fetching it may end the connection
 	}
 	var written []record.EditID
 	raw, err := inbox.Fetch(uid)
 	if err == nil {
-		written, err = r.takeMail(ctx, arrival, raw)
+		written, err = r.receiveMail(ctx, arrival, raw)
 	}
 	if retried && err != nil && remote.Backoff(err) == 0 {
 		r.unreadable[uid] = fmt.Sprintf("%s: %v", name, rootCause(err))
@@ -166,7 +166,7 @@ func (r *mailReader) postpone(uid imap.UID, cause error) error {
 	if remote.Backoff(cause) > 0 {
 		return cause
 	}
-	r.mark.Postpone(uid)
+	r.bookmark.Postpone(uid)
 	switch {
 	case errors.Is(cause, remote.ErrUnreadable), fault.Is(cause, fault.Invalid):
 		return nil

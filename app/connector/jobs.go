@@ -18,121 +18,126 @@ import (
 	integrationservice "holdfast/backend/itsm/integration/service"
 )
 
-// crew runs the jobs of all connections, and begins one anew when its connection or its secret changes.
-type crew struct {
+// supervisor runs the jobs of all connections, and restarts a job when its connection or secret changes.
+type supervisor struct {
 	*Connector
-	jobs map[record.ID]*job // by the id of their progress
+	jobs map[record.ID]*job // by the id of the job's progress record
 }
 
-// job is one direction of one connection.
+// job handles one direction, incoming or outgoing, of one connection.
 type job struct {
 	*Connector
-	id      record.ID
-	of      *record.State
-	changed clock.Stamp
-	worked  bool // since it was begun last
-	stop    context.CancelFunc
-	done    sync.WaitGroup
+	id           record.ID
+	connection   *record.State
+	configuredAt clock.Stamp
+	succeeded    bool // it has succeeded since it was last started
+	cancel       context.CancelFunc
+	done         sync.WaitGroup
 }
 
 const retryMax = time.Minute
 
-func (c *crew) muster(ctx context.Context) error {
-	shelf, wanted := c.desk.AgreedShelf(), map[record.ID]*job{}
-	for _, state := range slices.DeleteFunc(integrationservice.Connections(shelf), func(one *record.State) bool { return !connection.Runs(one) }) {
+// reconcileJobs starts, restarts and stops jobs so that they match the committed connections.
+func (c *supervisor) reconcileJobs(ctx context.Context) error {
+	records, wanted := c.desk.AgreedShelf(), map[record.ID]*job{}
+	for _, state := range slices.DeleteFunc(integrationservice.Connections(records), func(one *record.State) bool { return !connection.Runs(one) }) {
 		changed := state.Changed.At
-		if secret := shelf.One(connection.SecretOf(state.ID)); secret != nil {
+		if secret := records.One(connection.SecretOf(state.ID)); secret != nil {
 			changed = max(changed, secret.Changed.At)
 		}
 		for _, direction := range connection.Jobs(state) {
 			id := connection.ProgressOf(state.ID, direction)
 			j := c.jobs[id]
-			if j == nil || j.changed != changed || j.of.Changed != state.Changed {
-				j.end()
-				j = &job{Connector: c.Connector, id: id, of: state, changed: changed}
-				j.begin(ctx, direction)
+			if j == nil || j.configuredAt != changed || j.connection.Changed != state.Changed {
+				j.stopAndWait()
+				j = &job{Connector: c.Connector, id: id, connection: state, configuredAt: changed}
+				j.start(ctx, direction)
 			}
 			wanted[id] = j
 			delete(c.jobs, id)
 		}
 	}
-	c.dismiss()
+	c.stopAll()
 	c.jobs = wanted
-	return shelf.Err()
+	return records.Err()
 }
 
-func (c *crew) dismiss() {
+func (c *supervisor) stopAll() {
 	for _, j := range c.jobs {
-		j.end()
+		j.stopAndWait()
 	}
 }
 
-func (j *job) end() {
+// stopAndWait stops the job and waits for its goroutine. It does nothing for a nil job.
+func (j *job) stopAndWait() {
 	if j != nil {
-		j.stop()
+		j.cancel()
 		j.done.Wait()
 	}
 }
 
-func (j *job) begin(ctx context.Context, direction string) {
+// start runs the job in a goroutine, and runs it again with increasing delays whenever it fails.
+func (j *job) start(ctx context.Context, direction string) {
 	work := map[string]func(context.Context) error{
-		connection.KindMailbox + connection.In:   newMailReader(j).work,
-		connection.KindMailbox + connection.Out:  newPostman(j).work,
-		connection.KindDirectory + connection.In: j.readDirectory,
-		connection.KindWebhook + connection.Out:  j.callWebhook,
-	}[j.of.Kind+direction]
-	ctx, j.stop = context.WithCancel(ctx)
+		connection.KindMailbox + connection.In:   newMailReader(j).run,
+		connection.KindMailbox + connection.Out:  newMailSender(j).run,
+		connection.KindDirectory + connection.In: j.runDirectorySync,
+		connection.KindWebhook + connection.Out:  j.runWebhook,
+	}[j.connection.Kind+direction]
+	ctx, j.cancel = context.WithCancel(ctx)
 	j.done.Go(func() {
-		for wait := time.Duration(0); pause(ctx, wait); wait = min(4*wait+j.PollInterval, retryMax) {
-			j.worked = false
+		for wait := time.Duration(0); sleep(ctx, wait); wait = min(4*wait+j.PollInterval, retryMax) {
+			j.succeeded = false
 			err := work(ctx)
-			if backoff := remote.Backoff(err); backoff > 0 { // asking again sooner prolongs the throttling
-				j.complain(ctx, err)
-				pause(ctx, backoff)
+			if backoff := remote.Backoff(err); backoff > 0 { // retrying sooner would prolong the throttling
+				j.reportFailure(ctx, err)
+				sleep(ctx, backoff)
 				wait = 0
-			} else if j.worked { // servers end sessions, for instance with their token; it is trouble only if the next one fails too
+			} else if j.succeeded { // servers end sessions, for example when a token expires; that is only a problem if the next one fails too
 				wait = 0
 			} else if ctx.Err() == nil {
-				j.complain(ctx, err)
+				j.reportFailure(ctx, err)
 			}
 		}
 	})
 }
 
-func (j *job) note(ctx context.Context, fields map[string]record.Value) error {
-	fields[connection.FieldConnection] = record.Ref(j.of.ID)
-	return j.keep(ctx, desk.Creation{ID: j.id, Kind: connection.KindProgress, Fields: fields})
+// updateProgress sets fields on the job's progress record.
+func (j *job) updateProgress(ctx context.Context, fields map[string]record.Value) error {
+	fields[connection.FieldConnection] = record.Ref(j.connection.ID)
+	return j.upsert(ctx, desk.Creation{ID: j.id, Kind: connection.KindProgress, Fields: fields})
 }
 
-// works notes that nothing is in the way, and how far the job has come.
-func (j *job) works(ctx context.Context, position any) error {
-	j.worked = true
-	return j.note(ctx, map[string]record.Value{connection.FieldTrouble: nil, connection.FieldAnswer: nil, connection.FieldPosition: connection.Position(position)})
+// reportSuccess clears the job's error and saves its position.
+func (j *job) reportSuccess(ctx context.Context, position any) error {
+	j.succeeded = true
+	return j.updateProgress(ctx, map[string]record.Value{connection.FieldTrouble: nil, connection.FieldAnswer: nil, connection.FieldPosition: connection.Position(position)})
 }
 
-func (j *job) complain(ctx context.Context, trouble error) {
-	sentence := fault.SentenceOf(trouble)
-	if before := j.progress(); before != nil && before.Text(connection.FieldTrouble) == sentence && before.Changed.At >= j.changed {
+// reportFailure stores and logs an error, unless the progress record already shows it.
+func (j *job) reportFailure(ctx context.Context, failure error) {
+	sentence := fault.SentenceOf(failure)
+	if before := j.progress(); before != nil && before.Text(connection.FieldTrouble) == sentence && before.Changed.At >= j.configuredAt {
 		return
 	}
-	told := map[string]record.Value{connection.FieldTrouble: record.Text(sentence), connection.FieldAnswer: j.answer(errors.Unwrap(trouble))}
-	if err := j.note(ctx, told); ctx.Err() == nil {
-		j.Log.Warn("a connection does not work", "connection", j.of.ID, "why", sentence, "noted", err == nil)
+	fields := map[string]record.Value{connection.FieldTrouble: record.Text(sentence), connection.FieldAnswer: j.sanitiseResponse(errors.Unwrap(failure))}
+	if err := j.updateProgress(ctx, fields); ctx.Err() == nil {
+		j.Log.Warn("a connection does not work", "connection", j.connection.ID, "why", sentence, "noted", err == nil)
 	}
 }
 
 func (j *job) progress() *record.State { return j.desk.Shelf().One(j.id) }
 
-const answerBytesMax = 400
+const responseBytesMax = 400
 
-// answer gives a server's words as they may be kept: short, and without the secret, should it repeat that.
-func (j *job) answer(said any) record.Value {
-	if said == nil {
+// sanitiseResponse prepares a server's response for storage: it is shortened, and the secret is removed in case the server repeats it.
+func (j *job) sanitiseResponse(response any) record.Value {
+	if response == nil {
 		return nil
 	}
-	words := fmt.Sprint(said)
-	if secret, err := j.Secret(j.of); err == nil {
+	words := fmt.Sprint(response)
+	if secret, err := j.Secret(j.connection); err == nil {
 		words = strings.ReplaceAll(words, secret, "…")
 	}
-	return record.Text(strings.ToValidUTF8(strings.Join(strings.Fields(words[:min(len(words), answerBytesMax)]), " "), ""))
+	return record.Text(strings.ToValidUTF8(strings.Join(strings.Fields(words[:min(len(words), responseBytesMax)]), " "), ""))
 }

@@ -19,10 +19,11 @@ import (
 	"holdfast/backend/service/metrics"
 )
 
-// issueReports makes each scheduled report once for the week or month that has ended, and says so on it. Its watchers get that by mail, with the file.
+// issueReports generates each scheduled report once for the week or month that has ended, and posts it as a reply on the report's
+// record. Watchers receive the reply and the file by mail.
 func (c *Connector) issueReports(ctx context.Context) error {
-	shelf := c.desk.AgreedShelf()
-	for _, report := range shelf.All(reporting.KindReport, nil) {
+	records := c.desk.AgreedShelf()
+	for _, report := range records.All(reporting.KindReport, nil) {
 		ended, unscheduled := metrics.PeriodCalled(report.Text(reporting.FieldSchedule), c.Services.Now().In(c.Services.ZoneOfSite(report.Space.Site())))
 		m := &ticketservice.Message{ID: uuid.NewSHA1(report.ID, []byte(ended.To.Format(time.DateOnly))), Action: desk.ActionIssue}
 		issued := slices.ContainsFunc(report.Fields[trait.FieldReplies].Items, func(item record.Item) bool { return item.ID == m.ID })
@@ -31,7 +32,7 @@ func (c *Connector) issueReports(ctx context.Context) error {
 			continue
 		}
 		switch file, err := reportingapi.Issue(ctx, c.Services, report); {
-		case fault.Is(err, fault.Invalid): // it asks wrongly, and is tried again once it is changed
+		case fault.Is(err, fault.Invalid): // the report's settings are invalid; it is tried again once it is edited
 			m.ID, m.Text, m.Note = uuid.NewSHA1(m.ID, []byte(report.Changed.Edit.String())), fault.SentenceOf(err), true
 		case err != nil:
 			return err
@@ -42,9 +43,9 @@ func (c *Connector) issueReports(ctx context.Context) error {
 			}
 			m.Text, m.Files = file.Name, []attachment.File{stored}
 		}
-		if err := c.agree(ctx, ticketservice.MessageEdits(c.desk, report, m)...); err != nil {
+		if err := c.commit(ctx, ticketservice.MessageEdits(c.desk, report, m)...); err != nil {
 			return err
 		}
 	}
-	return shelf.Err()
+	return records.Err()
 }

@@ -20,16 +20,16 @@ import (
 	"holdfast/sync/enrol"
 )
 
-// Names in a sealed secret.
+// The keys of an encrypted secret's stored value.
 const (
-	sealedFile = "age"
-	sealedFor  = "nodes"
+	ciphertextKey = "age"
+	recipientsKey = "nodes"
 )
 
-// nodes gives what encrypts to each node that is not shut out, and their ids.
-func (c *Connector) nodes() (recipients []age.Recipient, ids string) {
+// nodeRecipients returns the age recipients of all nodes that are not revoked, and their concatenated ids.
+func (c *Connector) nodeRecipients() (recipients []age.Recipient, ids string) {
 	for _, device := range c.desk.AgreedShelf().All(identity.Device, map[string][]string{identity.FieldRole: {identity.RoleNode}}) {
-		key, _ := hex.DecodeString(device.Text(identity.FieldKey)) // a bad one is no recipient
+		key, _ := hex.DecodeString(device.Text(identity.FieldKey)) // an invalid key fails the check below
 		recipient, err := enrol.FileRecipient(key)
 		genuine := err == nil && identity.DeviceRecord(record.DeviceOf(key)) == device.ID
 		if genuine && device.Text(identity.FieldRole) == identity.RoleNode && device.Text(identity.FieldRevoked) == "" {
@@ -39,9 +39,9 @@ func (c *Connector) nodes() (recipients []age.Recipient, ids string) {
 	return recipients, ids
 }
 
-// Seal encrypts the secret of a connection so that only the nodes can read it. Any device can, without a network.
+// EncryptSecret encrypts a connection's secret so that only the nodes can read it. Any device can do this offline.
 func (c *Connector) Seal(of *record.State, secret string) (record.Value, error) {
-	recipients, ids := c.nodes()
+	recipients, ids := c.nodeRecipients()
 	var file bytes.Buffer
 	sealing, err := age.Encrypt(&file, recipients...)
 	if err != nil {
@@ -49,18 +49,19 @@ func (c *Connector) Seal(of *record.State, secret string) (record.Value, error) 
 	}
 	_, err = io.WriteString(sealing, connection.Audience(of)+"\n"+secret)
 	err = cmp.Or(err, sealing.Close())
-	return record.Named(map[string]record.Value{sealedFile: record.Bytes(file.Bytes()), sealedFor: record.Text(ids)}), err
+	return record.Named(map[string]record.Value{ciphertextKey: record.Bytes(file.Bytes()), recipientsKey: record.Text(ids)}), err
 }
 
-// Secret opens the agreed one. Faults: fault.NotFound (there is none), fault.Forbidden.
+// Secret decrypts a connection's committed secret. It fails with fault.NotFound if there is none, and with fault.Forbidden if it was
+// encrypted for another server or other nodes.
 func (c *Connector) Secret(of *record.State) (string, error) {
 	const op = "connector.Secret"
-	kept, err := c.Store.Committed(connection.SecretOf(of.ID))
-	if err != nil || kept == nil {
+	stored, err := c.Store.Committed(connection.SecretOf(of.ID))
+	if err != nil || stored == nil {
 		return "", cmp.Or[error](err, fault.New(fault.NotFound, op, "Its secret is still missing."))
 	}
 	var plain []byte
-	opened, err := age.Decrypt(bytes.NewReader(kept.Shown(connection.FieldSealed).AsNamed()[sealedFile].AsBytes()), c.Identity)
+	opened, err := age.Decrypt(bytes.NewReader(stored.Shown(connection.FieldSealed).AsNamed()[ciphertextKey].AsBytes()), c.Identity)
 	if err == nil {
 		plain, err = io.ReadAll(opened)
 	}
@@ -71,30 +72,30 @@ func (c *Connector) Secret(of *record.State) (string, error) {
 	return secret, nil
 }
 
-// reseal hands the secrets on to nodes that have come, so that any of them can lead.
-func (c *Connector) reseal(ctx context.Context) error {
-	shelf := c.desk.AgreedShelf()
-	for _, state := range integrationservice.Connections(shelf) {
-		kept := shelf.One(connection.SecretOf(state.ID))
-		if _, ids := c.nodes(); kept == nil || kept.Shown(connection.FieldSealed).AsNamed()[sealedFor].AsText() == ids {
+// reencryptSecrets encrypts the secrets again when the set of nodes has changed, so that any node can become the leader.
+func (c *Connector) reencryptSecrets(ctx context.Context) error {
+	records := c.desk.AgreedShelf()
+	for _, state := range integrationservice.Connections(records) {
+		stored := records.One(connection.SecretOf(state.ID))
+		if _, ids := c.nodeRecipients(); stored == nil || stored.Shown(connection.FieldSealed).AsNamed()[recipientsKey].AsText() == ids {
 			continue
 		}
 		secret, err := c.Secret(state)
 		if err != nil {
-			continue // its job says so
+			continue // the connection's job reports this error
 		}
 		sealed, err := c.Seal(state, secret)
 		if err == nil {
-			err = c.agree(ctx, record.Draft{Space: kept.Space, Action: desk.ActionKeep, Mutations: []record.Mutation{kept.Setting(connection.FieldSealed, sealed)}})
+			err = c.commit(ctx, record.Draft{Space: stored.Space, Action: desk.ActionKeep, Mutations: []record.Mutation{stored.Setting(connection.FieldSealed, sealed)}})
 		}
 		if err != nil {
 			return err
 		}
 	}
-	return shelf.Err()
+	return records.Err()
 }
 
-// account gives a mailbox at its servers. One that only sends, through a relay, needs no secret.
+// account returns the servers and credentials of a mailbox. One that only sends through a relay needs no secret.
 func (c *Connector) account(mailbox *record.State) (*remote.Account, error) {
 	secret, err := c.Secret(mailbox)
 	if imap, _ := connection.Servers(mailbox); err != nil && (imap != "" || !fault.Is(err, fault.NotFound)) {

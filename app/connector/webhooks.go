@@ -14,8 +14,8 @@ import (
 	"holdfast/backend/itsm/integration/connection"
 )
 
-// happening is the body of a call. It holds nothing that people typed, so what is removed for good never waits in a delivery.
-type happening struct {
+// webhookEvent is the body of a webhook call. It contains no text that people typed, so erased content never remains in a delivery.
+type webhookEvent struct {
 	Type      string    `json:"type"`
 	Timestamp time.Time `json:"timestamp"`
 	Data      struct {
@@ -23,13 +23,14 @@ type happening struct {
 		Number  string    `json:"number,omitempty"`
 		Site    string    `json:"site,omitempty"`
 		Action  string    `json:"action"`
-		Status  string    `json:"status,omitempty"` // where it changed
+		Status  string    `json:"status,omitempty"` // set if the edit changed it
 		Changed []string  `json:"changed"`
 	} `json:"data"`
 }
 
-func happeningOf(state *record.State, edit *record.Edit, outcome *record.Outcome) string {
-	h := happening{Type: state.Kind + ".changed", Timestamp: outcome.Effective.Time().UTC()}
+// webhookPayload returns the JSON body that describes an edit of a record.
+func webhookPayload(state *record.State, edit *record.Edit, outcome *record.Outcome) string {
+	h := webhookEvent{Type: state.Kind + ".changed", Timestamp: outcome.Effective.Time().UTC()}
 	if state.Created.Edit == edit.ID {
 		h.Type = state.Kind + ".created"
 	}
@@ -43,51 +44,52 @@ func happeningOf(state *record.State, edit *record.Edit, outcome *record.Outcome
 			h.Data.Status = write.State.Values[0].Value.AsText()
 		}
 	}
-	body, _ := json.Marshal(h) // plain data
+	body, _ := json.Marshal(h) // plain data always encodes
 	return string(body)
 }
 
-const gone = "The address says that it is gone (410). Change the webhook to have it called again."
+const goneMessage = "The address says that it is gone (410). Change the webhook to have it called again."
 
-func (j *job) callWebhook(ctx context.Context) error {
-	secret, unsealed := j.Secret(j.of)
-	trust, err := remote.Trusting(j.of.Text(connection.FieldCertificate))
-	if err := cmp.Or(unsealed, err); err != nil {
+// runWebhook sends due deliveries until one fails or ctx ends. After a 410 response it sends nothing until the webhook is edited.
+func (j *job) runWebhook(ctx context.Context) error {
+	secret, secretErr := j.Secret(j.connection)
+	trust, err := remote.Trusting(j.connection.Text(connection.FieldCertificate))
+	if err := cmp.Or(secretErr, err); err != nil {
 		return err
 	}
-	hook := remote.Webhook{URL: j.of.Text(connection.FieldURL), Secret: secret, Trust: trust}
-	if before := j.progress(); before == nil || before.Changed.At < j.changed {
-		err = j.works(ctx, nil)
-	} else if before.Text(connection.FieldTrouble) == gone {
-		return fault.New(fault.NotFound, "connector.callWebhook", gone)
+	hook := remote.Webhook{URL: j.connection.Text(connection.FieldURL), Secret: secret, Trust: trust}
+	if before := j.progress(); before == nil || before.Changed.At < j.configuredAt {
+		err = j.reportSuccess(ctx, nil)
+	} else if before.Text(connection.FieldTrouble) == goneMessage {
+		return fault.New(fault.NotFound, "connector.callWebhook", goneMessage)
 	}
-	for err == nil && pause(ctx, j.PollInterval) {
-		for _, delivery := range j.waiting(j.desk.AgreedShelf()) {
-			if err = j.call(ctx, hook, delivery); err != nil {
+	for err == nil && sleep(ctx, j.PollInterval) {
+		for _, delivery := range j.dueDeliveries(j.desk.AgreedShelf()) {
+			if err = j.sendWebhook(ctx, hook, delivery); err != nil {
 				break
 			}
 		}
 	}
-	j.worked = false
+	j.succeeded = false
 	return err
 }
 
-// call fails where the other calls had better wait too.
-func (j *job) call(ctx context.Context, hook remote.Webhook, delivery *record.State) error {
-	lasting, end := withGrace(ctx)
+// sendWebhook sends one delivery. It only returns an error if the other deliveries should wait as well.
+func (j *job) sendWebhook(ctx context.Context, hook remote.Webhook, delivery *record.State) error {
+	graceCtx, end := withShutdownGrace(ctx)
 	defer end()
 	one := []*record.State{delivery}
-	answer, trouble := hook.Call(lasting, delivery.ID.String(), []byte(delivery.Text(connection.FieldTells)), j.Services.Now())
-	if trouble == nil {
-		return cmp.Or(j.settle(ctx, one, connection.Sent, answer, time.Time{}), j.works(ctx, nil))
+	answer, callErr := hook.Call(graceCtx, delivery.ID.String(), []byte(delivery.Text(connection.FieldTells)), j.Services.Now())
+	if callErr == nil {
+		return cmp.Or(j.recordAttempt(ctx, one, connection.Sent, answer, time.Time{}), j.reportSuccess(ctx, nil))
 	}
-	refusal, answered := errors.AsType[*remote.Refusal](trouble)
+	rejection, answered := errors.AsType[*remote.Refusal](callErr)
 	if !answered {
-		return trouble // the node may be cut off, which costs no try
+		return callErr // the node may be offline, which does not count as an attempt
 	}
-	if _, err := j.putOff(ctx, one, refusal); err != nil || !refusal.Final {
-		pause(ctx, min(refusal.After, retryMax))
+	if _, err := j.scheduleRetry(ctx, one, rejection); err != nil || !rejection.Final {
+		sleep(ctx, min(rejection.After, retryMax))
 		return err
 	}
-	return fault.Wrap(refusal, fault.NotFound, "connector.call", gone)
+	return fault.Wrap(rejection, fault.NotFound, "connector.call", goneMessage)
 }

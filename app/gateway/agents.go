@@ -15,69 +15,69 @@ import (
 	"holdfast/backend/exchange/inventory"
 )
 
-// TakeInventories brings inventories in, and gives for each why it was not taken, or nil. fault.Invalid is for good.
-type TakeInventories func(ctx context.Context, all ...*inventory.Inventory) []error
+// ImportInventories imports inventories and returns one error, or nil, for each. fault.Invalid means that retrying will not help.
+type ImportInventories func(ctx context.Context, all ...*inventory.Inventory) []error
 
-// agentsAtOnce bounds the inventories in memory; further agents wait.
-const agentsAtOnce = 4
+// concurrentAgentsMax limits the inventories in memory. Further agents wait.
+const concurrentAgentsMax = 4
 
-// agentAnswer is what GLPI's agent understands.
-type agentAnswer struct {
+// agentResponse is the response format of the GLPI agent.
+type agentResponse struct {
 	Status     string              `json:"status"`
 	Message    string              `json:"message,omitempty"`
-	Expiration string              `json:"expiration"` // hours until it is to call again
+	Expiration string              `json:"expiration"` // hours until the agent should call again
 	Tasks      map[string]struct{} `json:"tasks,omitempty"`
 }
 
-// Agents is the door for GLPI's agent, and for scripts that post what it wrote. It answers once the inventory is on the disk.
-func Agents(take TakeInventories) http.Handler {
-	turns := make(chan struct{}, agentsAtOnce)
+// Agents returns the endpoint for the GLPI agent and for scripts that post its output. It responds once the inventory is on disk.
+func Agents(take ImportInventories) http.Handler {
+	slots := make(chan struct{}, concurrentAgentsMax)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Method != http.MethodPost {
 			http.Error(w, "Post an inventory of GLPI's agent to this address.", http.StatusMethodNotAllowed)
 			return
 		}
 		select {
-		case turns <- struct{}{}:
-			defer func() { <-turns }()
+		case slots <- struct{}{}:
+			defer func() { <-slots }()
 		case <-r.Context().Done():
 			return
 		}
-		status, answer := http.StatusOK, agentAnswer{Status: "ok", Expiration: "24", Tasks: map[string]struct{}{"inventory": {}}}
-		if err := hear(r, take); err != nil {
-			status, answer = http.StatusServiceUnavailable, agentAnswer{Status: "error", Expiration: "1", Message: fault.SentenceOf(err)}
+		status, answer := http.StatusOK, agentResponse{Status: "ok", Expiration: "24", Tasks: map[string]struct{}{"inventory": {}}}
+		if err := handleAgentRequest(r, take); err != nil {
+			status, answer = http.StatusServiceUnavailable, agentResponse{Status: "error", Expiration: "1", Message: fault.SentenceOf(err)}
 			if fault.Is(err, fault.Invalid) {
 				status = http.StatusBadRequest
 			}
 		}
 		w.Header().Set("Content-Type", "application/json")
 		w.WriteHeader(status)
-		_ = json.NewEncoder(w).Encode(answer) // an agent that is gone calls again
+		_ = json.NewEncoder(w).Encode(answer) // an agent that has disconnected calls again
 	})
 }
 
-func hear(r *http.Request, take TakeInventories) error {
-	raw, err := unpacked(r)
+func handleAgentRequest(r *http.Request, take ImportInventories) error {
+	raw, err := readDecompressedBody(r)
 	if err != nil {
 		return fault.Wrap(err, fault.Invalid, "gateway.Agents", "The inventory did not arrive whole. Send it again.")
 	}
-	if isGreeting(raw) {
+	if isContactRequest(raw) {
 		return nil
 	}
-	told, err := imports.ReadInventory(bytes.NewReader(raw))
+	parsed, err := imports.ReadInventory(bytes.NewReader(raw))
 	if err != nil {
 		return err
 	}
-	return take(r.Context(), told)[0]
+	return take(r.Context(), parsed)[0]
 }
 
-// unpacked reads a request up to a byte more than an inventory may have. The agent names its packing as the type of the content.
-func unpacked(r *http.Request) (raw []byte, err error) {
+// readDecompressedBody reads up to one byte more than an inventory may have. The agent states its compression in the content type.
+func readDecompressedBody(r *http.Request) (raw []byte, err error) {
 	body := r.Body
-	switch packing := r.Header.Get("Content-Type") + r.Header.Get("Content-Encoding"); {
-	case strings.Contains(packing, "zlib"):
+	switch compression := r.Header.Get("Content-Type") + r.Header.Get("Content-Encoding"); {
+	case strings.Contains(compression, "zlib"):
 		body, err = zlib.NewReader(body)
-	case strings.Contains(packing, "gzip"):
+	case strings.Contains(compression, "gzip"):
 		body, err = gzip.NewReader(body)
 	}
 	if err != nil {
@@ -86,8 +86,9 @@ func unpacked(r *http.Request) (raw []byte, err error) {
 	return io.ReadAll(io.LimitReader(body, inventory.BytesMax+1))
 }
 
-// isGreeting tells the call with which an agent asks what it is to do: in XML until it knows that JSON is understood.
-func isGreeting(raw []byte) bool {
+// isContactRequest recognises the request with which an agent asks for its tasks. The agent uses XML until it learns that the server
+// understands JSON.
+func isContactRequest(raw []byte) bool {
 	var call struct {
 		Action string `json:"action"`
 	}

@@ -12,42 +12,43 @@ import (
 	"holdfast/backend/itsm/monitoring/alert"
 )
 
-// TakeAlerts writes down what one source reports.
+// RecordAlerts stores the signals that one source reports.
 type TakeAlerts func(context.Context, []alert.Signal) error
 
-// callsAtOnce bounds the calls in memory; further ones wait.
-const callsAtOnce = 16
+// concurrentAlertsMax limits the requests in memory. Further ones wait.
+const concurrentAlertsMax = 16
 
-// Alerts takes the calls of monitoring tools below alert.IntakePath. It reads nothing before admit knows the token, and answers once all is on the disk. What is
-// not the tool's fault is a 503, after which tools try again.
-func Alerts(admit func(source, token string) (TakeAlerts, error)) http.Handler {
-	turns := make(chan struct{}, callsAtOnce)
+// Alerts returns the endpoint for monitoring tools, below alert.IntakePath. It reads no body until authenticate has accepted the token,
+// and responds once everything is on disk. Errors that the tool did not cause are a 503, which makes tools retry.
+func Alerts(authenticate func(source, token string) (TakeAlerts, error)) http.Handler {
+	slots := make(chan struct{}, concurrentAlertsMax)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Method != http.MethodPost && r.Method != http.MethodPut {
 			http.Error(w, "Post alerts to this address.", http.StatusMethodNotAllowed)
 			return
 		}
-		take, err := admit(strings.Trim(strings.TrimPrefix(r.URL.Path, alert.IntakePath), "/"), tokenOf(r))
+		take, err := authenticate(strings.Trim(strings.TrimPrefix(r.URL.Path, alert.IntakePath), "/"), requestToken(r))
 		if err == nil {
-			turns <- struct{}{}
-			defer func() { <-turns }()
-			err = takeCall(w, r, take)
+			slots <- struct{}{}
+			defer func() { <-slots }()
+			err = handleAlertRequest(w, r, take)
 		}
 		if err != nil {
-			theirs := map[fault.Code]int{fault.Invalid: http.StatusBadRequest, fault.Forbidden: http.StatusUnauthorized}
-			http.Error(w, fault.SentenceOf(err), cmp.Or(theirs[fault.CodeOf(err)], http.StatusServiceUnavailable))
+			clientErrors := map[fault.Code]int{fault.Invalid: http.StatusBadRequest, fault.Forbidden: http.StatusUnauthorized}
+			http.Error(w, fault.SentenceOf(err), cmp.Or(clientErrors[fault.CodeOf(err)], http.StatusServiceUnavailable))
 		}
 	})
 }
 
-// tokenOf finds it wherever a tool is able to put it.
-func tokenOf(r *http.Request) string {
+// requestToken returns the token from the query, the basic authentication password or the bearer header, because tools differ in what
+// they can send.
+func requestToken(r *http.Request) string {
 	_, password, _ := r.BasicAuth()
 	_, bearer, _ := strings.Cut(r.Header.Get("Authorization"), " ")
 	return strings.TrimSpace(cmp.Or(r.URL.Query().Get("token"), password, bearer))
 }
 
-func takeCall(w http.ResponseWriter, r *http.Request, take TakeAlerts) error {
+func handleAlertRequest(w http.ResponseWriter, r *http.Request, take TakeAlerts) error {
 	if strings.HasPrefix(r.Header.Get("Content-Type"), "multipart/") {
 		return fault.New(fault.Invalid, "gateway.Alerts", "Send the alert as application/json, not as multipart/form-data.")
 	}

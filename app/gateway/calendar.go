@@ -8,7 +8,7 @@ import (
 	changeapi "holdfast/backend/itsm/change/httpapi"
 )
 
-// Calendar is a door for calendar programs. Whatever they ask, they get the one operation of the API that has a path.
+// Calendar returns an endpoint for calendar clients. It answers every request with a GET of the given API path.
 func Calendar(operations http.Handler, path string) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		read := &http.Request{Method: http.MethodGet, URL: &url.URL{Path: api.Base + path}, Header: http.Header{}, Body: http.NoBody}
@@ -16,7 +16,7 @@ func Calendar(operations http.Handler, path string) http.Handler {
 	})
 }
 
-// ChangeCalendar is Calendar for changes.
+// ChangeCalendar returns the endpoint for the change calendar.
 func ChangeCalendar(operations http.Handler) http.Handler {
 	return Calendar(operations, changeapi.ChangeCalendarPath)
 }

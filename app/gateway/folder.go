@@ -17,27 +17,27 @@ import (
 	"holdfast/backend/exchange/inventory"
 )
 
-// Where files go that were read.
+// The subfolders to which processed files are moved.
 const (
 	folderDone    = "done"
 	folderRefused = "refused"
 )
 
 const (
-	lookInterval = 3 * time.Second
-	// filesAtOnce bounds the inventories in memory.
-	filesAtOnce = 200
+	scanInterval = 3 * time.Second
+	// filesPerBatch limits the inventories in memory.
+	filesPerBatch = 200
 )
 
-// Folder takes in the inventories that are dropped into it. It is looked at, as shares of a network tell of no changes.
+// Folder imports the inventories that are dropped into a folder. It polls, because network shares send no change notifications.
 type Folder struct {
-	root *os.Root // others write here, and their links lead nowhere else
-	take TakeInventories
-	seen map[string]fs.FileInfo // at the last look
+	root      *os.Root // others write here, so symbolic links must not lead outside
+	importAll ImportInventories
+	seen      map[string]fs.FileInfo // the files at the previous scan
 }
 
-// OpenFolder makes the folder where it is missing. Its fault says why it cannot be written.
-func OpenFolder(path string, take TakeInventories) (*Folder, error) {
+// OpenFolder opens the folder, creating it if necessary. The error explains why it cannot be written.
+func OpenFolder(path string, take ImportInventories) (*Folder, error) {
 	err := os.MkdirAll(filepath.Join(path, folderDone), 0o750)
 	var root *os.Root
 	if err == nil {
@@ -46,23 +46,23 @@ func OpenFolder(path string, take TakeInventories) (*Folder, error) {
 	if err != nil {
 		return nil, fault.Wrap(err, diskfile.Code(err), "gateway.OpenFolder", "The folder "+path+" cannot be written. Name another one with --inventories.")
 	}
-	return &Folder{root: root, take: take}, nil
+	return &Folder{root: root, importAll: take}, nil
 }
 
-// Close lets go of the folder.
+// Close releases the folder.
 func (f *Folder) Close() error { return f.root.Close() }
 
-// Watch looks at the folder every few seconds until ctx ends.
+// Watch scans the folder every few seconds until ctx ends.
 func (f *Folder) Watch(ctx context.Context, log *slog.Logger) {
-	ticker := time.NewTicker(lookInterval)
+	ticker := time.NewTicker(scanInterval)
 	defer ticker.Stop()
-	troubled := false
+	failing := false
 	for {
 		err := f.Look(ctx)
-		if err != nil && !troubled && ctx.Err() == nil {
+		if err != nil && !failing && ctx.Err() == nil {
 			log.Warn("inventories wait in their folder; they are tried again", "error", err)
 		}
-		troubled = err != nil
+		failing = err != nil
 		select {
 		case <-ctx.Done():
 			return
@@ -71,13 +71,13 @@ func (f *Folder) Watch(ctx context.Context, log *slog.Logger) {
 	}
 }
 
-// Look takes in the files that have not changed since the last look, the oldest first: others may still be written.
+// Scan imports, oldest first, the files that have not changed since the previous scan. Other files may still be being written.
 func (f *Folder) Look(ctx context.Context) error {
 	entries, err := fs.ReadDir(f.root.FS(), ".")
 	if err != nil {
 		return err
 	}
-	var resting []fs.FileInfo
+	var stable []fs.FileInfo
 	before := f.seen
 	f.seen = map[string]fs.FileInfo{}
 	for _, entry := range entries {
@@ -86,37 +86,37 @@ func (f *Folder) Look(ctx context.Context) error {
 			continue
 		}
 		f.seen[info.Name()] = info
-		if info.Size() > 0 && unchanged(before[info.Name()], info) {
-			resting = append(resting, info)
+		if info.Size() > 0 && isUnchanged(before[info.Name()], info) {
+			stable = append(stable, info)
 		}
 	}
-	slices.SortStableFunc(resting, func(a, b fs.FileInfo) int { return a.ModTime().Compare(b.ModTime()) })
+	slices.SortStableFunc(stable, func(a, b fs.FileInfo) int { return a.ModTime().Compare(b.ModTime()) })
 	var errs []error
-	for files := range slices.Chunk(resting, filesAtOnce) {
-		errs = append(errs, f.takeAll(ctx, files))
+	for files := range slices.Chunk(stable, filesPerBatch) {
+		errs = append(errs, f.importFiles(ctx, files))
 	}
 	return errors.Join(errs...)
 }
 
-func unchanged(before, now fs.FileInfo) bool {
+func isUnchanged(before, now fs.FileInfo) bool {
 	return before != nil && before.Size() == now.Size() && before.ModTime().Equal(now.ModTime())
 }
 
-func (f *Folder) takeAll(ctx context.Context, files []fs.FileInfo) error {
+func (f *Folder) importFiles(ctx context.Context, files []fs.FileInfo) error {
 	var errs []error
 	var read []fs.FileInfo
 	var all []*inventory.Inventory
 	for _, file := range files {
-		told, err := f.read(file.Name())
+		parsed, err := f.read(file.Name())
 		if err != nil {
-			errs = append(errs, f.putAway(file, err))
+			errs = append(errs, f.moveProcessed(file, err))
 			continue
 		}
 		read = append(read, file)
-		all = append(all, told)
+		all = append(all, parsed)
 	}
-	for i, failure := range f.take(ctx, all...) {
-		errs = append(errs, f.putAway(read[i], failure))
+	for i, failure := range f.importAll(ctx, all...) {
+		errs = append(errs, f.moveProcessed(read[i], failure))
 	}
 	return errors.Join(errs...)
 }
@@ -130,12 +130,13 @@ func (f *Folder) read(name string) (*inventory.Inventory, error) {
 	return imports.ReadInventory(file)
 }
 
-// putAway moves a file out of the way, with the reason beside one that is refused. It stays where it may work later, or was written anew meanwhile.
-func (f *Folder) putAway(file fs.FileInfo, failure error) error {
+// moveProcessed moves a file to the done folder, or to the refused folder with the reason beside it. The file stays if a retry may
+// succeed or if it was rewritten meanwhile.
+func (f *Folder) moveProcessed(file fs.FileInfo, failure error) error {
 	if failure != nil && !fault.Is(failure, fault.Invalid) {
 		return failure
 	}
-	if now, err := f.root.Stat(file.Name()); err != nil || !unchanged(file, now) {
+	if now, err := f.root.Stat(file.Name()); err != nil || !isUnchanged(file, now) {
 		return err
 	}
 	into := folderDone

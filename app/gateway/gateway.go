@@ -1,4 +1,5 @@
-// Package gateway is where other programs reach Holdfast without a person: a port on which each purpose has a secret address of its own, and a folder.
+// Package gateway lets other programs reach Holdfast. It serves a port with endpoints that are protected by a secret URL or by their
+// own authentication, and watches a folder for inventories.
 package gateway
 
 import (
@@ -26,54 +27,54 @@ import (
 	"holdfast/backend/itsm/monitoring/alert"
 )
 
-// Config says where to listen and for what.
+// Config says where the gateway listens and what it serves.
 type Config struct {
 	Address     string // host:port
-	Certificate string // a PEM file with certificate and key; "": plain HTTP
-	Secret      []byte // the addresses follow from it
-	// Doors are served by their names. Who knows the address of one learns nothing of another.
+	Certificate string // a PEM file with certificate and key; empty for plain HTTP
+	Secret      []byte // the secret URLs are derived from it
+	// Endpoints are served at secret URLs, by name. Knowing one URL reveals nothing about the others.
 	Doors map[string]http.Handler
-	// Alerts is served below alert.IntakePath, and knows its callers by their tokens; nil: nothing is.
+	// Alerts, if set, is served below alert.IntakePath. It authenticates its callers by token.
 	Alerts http.Handler
-	// Scripts is served below api.Base in the same way.
+	// Scripts, if set, is served below api.Base. It authenticates its callers by token.
 	Scripts http.Handler
-	// Portal makes what is served at an address that ends in connection.PortalPath; nil: nothing is.
+	// Portal, if set, creates the handler for the portal's address, which ends in connection.PortalPath.
 	Portal func(address string) http.Handler
 	Log    *slog.Logger
 }
 
-// Gateway serves doors to whoever knows their addresses.
+// Gateway is the HTTP server for other programs.
 type Gateway struct {
 	config  Config
 	origin  string
-	open    []openDoor
+	public  []publicEndpoint
 	server  *http.Server
 	serving sync.WaitGroup
 }
 
-// What a stranger can tie up.
+// Limits on the resources that an unauthenticated client can hold.
 const (
-	headTime       = 10 * time.Second
-	requestTime    = 3 * time.Minute
-	headBytesMax   = 16 << 10
-	connectionsMax = 256 // further ones wait, so that the node keeps files and sockets for its own work
+	headerTimeout  = 10 * time.Second
+	requestTimeout = 3 * time.Minute
+	headerBytesMax = 16 << 10
+	connectionsMax = 256 // further ones wait, so that the node has file descriptors left for its own work
 )
 
-// Serve starts serving; Close ends it. Faults: fault.Invalid for the certificate, fault.Unavailable for the address.
+// Serve starts the gateway. It fails with fault.Invalid for a bad certificate and with fault.Unavailable for an unusable address.
 func Serve(c Config) (*Gateway, error) {
 	listener, origin, err := listen(c)
 	if err != nil {
 		return nil, err
 	}
 	g := &Gateway{config: c, origin: origin}
-	g.open = []openDoor{{AlertsName, alert.IntakePath, c.Alerts}, {ScriptsName, api.Base, c.Scripts}}
+	g.public = []publicEndpoint{{AlertsName, alert.IntakePath, c.Alerts}, {ScriptsName, api.Base, c.Scripts}}
 	if c.Portal != nil {
-		g.open = append(g.open, openDoor{PortalName, connection.PortalPath, c.Portal(origin + connection.PortalPath)})
+		g.public = append(g.public, publicEndpoint{PortalName, connection.PortalPath, c.Portal(origin + connection.PortalPath)})
 	}
-	g.open = slices.DeleteFunc(g.open, func(door openDoor) bool { return door.handler == nil })
+	g.public = slices.DeleteFunc(g.public, func(endpoint publicEndpoint) bool { return endpoint.handler == nil })
 	g.server = &http.Server{
-		Handler: http.HandlerFunc(g.admit), ReadHeaderTimeout: headTime, IdleTimeout: headTime, ReadTimeout: requestTime, WriteTimeout: requestTime,
-		MaxHeaderBytes: headBytesMax, ErrorLog: slog.NewLogLogger(c.Log.Handler(), slog.LevelDebug),
+		Handler: http.HandlerFunc(g.route), ReadHeaderTimeout: headerTimeout, IdleTimeout: headerTimeout, ReadTimeout: requestTimeout, WriteTimeout: requestTimeout,
+		MaxHeaderBytes: headerBytesMax, ErrorLog: slog.NewLogLogger(c.Log.Handler(), slog.LevelDebug),
 	}
 	g.serving.Go(func() {
 		if err := g.server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
@@ -83,6 +84,7 @@ func Serve(c Config) (*Gateway, error) {
 	return g, nil
 }
 
+// listen opens the port and returns the origin at which other computers reach it.
 func listen(c Config) (listener net.Listener, origin string, err error) {
 	const op = "gateway.Serve"
 	var pair tls.Certificate
@@ -95,7 +97,7 @@ func listen(c Config) (listener net.Listener, origin string, err error) {
 		return nil, "", fault.Wrap(err, fault.Unavailable, op, "The address "+c.Address+" cannot be used. Give --gateway a free port of this computer, as HOST:PORT.")
 	}
 	listener = netutil.LimitListener(listener, connectionsMax)
-	host, _, _ := net.SplitHostPort(c.Address) // what listens has both
+	host, _, _ := net.SplitHostPort(c.Address) // Listen has already accepted the address
 	_, port, _ := net.SplitHostPort(listener.Addr().String())
 	if host == "" || net.ParseIP(host).IsUnspecified() {
 		name, _ := os.Hostname()
@@ -107,58 +109,58 @@ func listen(c Config) (listener net.Listener, origin string, err error) {
 	return tls.NewListener(listener, &tls.Config{Certificates: []tls.Certificate{pair}}), "https://" + net.JoinHostPort(host, port), nil
 }
 
-// keyOf gives the secret part of a door's address.
-func (g *Gateway) keyOf(door string) string {
+// urlSecret returns the secret part of an endpoint's URL.
+func (g *Gateway) urlSecret(endpoint string) string {
 	mac := hmac.New(sha256.New, g.config.Secret)
-	mac.Write([]byte(door))
+	mac.Write([]byte(endpoint))
 	return hex.EncodeToString(mac.Sum(nil)[:16])
 }
 
-// openDoor has no secret in its address, because it knows its callers by itself.
-type openDoor struct {
+// publicEndpoint has no secret in its URL, because it authenticates its callers itself.
+type publicEndpoint struct {
 	name, path string
 	handler    http.Handler
 }
 
-// Their names among the addresses.
+// The names of the public endpoints in Addresses.
 const (
 	AlertsName  = "alerts"
 	ScriptsName = "api"
 	PortalName  = "portal"
 )
 
-// Addresses gives the address of each door.
+// Addresses returns the URL of each endpoint, by name.
 func (g *Gateway) Addresses() map[string]string {
 	addresses := map[string]string{}
-	for door := range g.config.Doors {
-		addresses[door] = g.origin + "/" + g.keyOf(door) + "/" + door
+	for endpoint := range g.config.Doors {
+		addresses[endpoint] = g.origin + "/" + g.urlSecret(endpoint) + "/" + endpoint
 	}
-	for _, door := range g.open {
-		addresses[door.name] = g.origin + door.path
+	for _, endpoint := range g.public {
+		addresses[endpoint.name] = g.origin + endpoint.path
 	}
 	return addresses
 }
 
-func (g *Gateway) admit(w http.ResponseWriter, r *http.Request) {
-	for _, door := range g.open {
-		if strings.HasPrefix(r.URL.Path+"/", door.path) || door.name == PortalName && r.URL.Path == "/" {
-			door.handler.ServeHTTP(w, r)
+func (g *Gateway) route(w http.ResponseWriter, r *http.Request) {
+	for _, endpoint := range g.public {
+		if strings.HasPrefix(r.URL.Path+"/", endpoint.path) || endpoint.name == PortalName && r.URL.Path == "/" {
+			endpoint.handler.ServeHTTP(w, r)
 			return
 		}
 	}
 	key, name, _ := strings.Cut(strings.Trim(r.URL.Path, "/"), "/")
-	door := g.config.Doors[name]
-	if door == nil || !hmac.Equal([]byte(key), []byte(g.keyOf(name))) {
+	endpoint := g.config.Doors[name]
+	if endpoint == nil || !hmac.Equal([]byte(key), []byte(g.urlSecret(name))) {
 		w.Header().Set("Connection", "close")
 		http.Error(w, "There is nothing at this address. Holdfast prints the right ones when it starts.", http.StatusNotFound)
 		return
 	}
-	door.ServeHTTP(w, r)
+	endpoint.ServeHTTP(w, r)
 }
 
-// Close lets what is under way end, for some seconds.
+// Close stops the gateway, giving requests in progress a few seconds to finish.
 func (g *Gateway) Close() error {
-	ctx, cancel := context.WithTimeout(context.Background(), headTime)
+	ctx, cancel := context.WithTimeout(context.Background(), headerTimeout)
 	defer cancel()
 	defer g.serving.Wait()
 	if g.server.Shutdown(ctx) != nil {

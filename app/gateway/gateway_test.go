@@ -16,11 +16,11 @@ import (
 )
 
 func TestADoorOpensToItsOwnAddressOnly(t *testing.T) {
-	lender := httptest.NewTLSServer(nil) // of a certificate, and a client that trusts it
-	defer lender.Close()
-	key, err := x509.MarshalPKCS8PrivateKey(lender.TLS.Certificates[0].PrivateKey)
+	tlsServer := httptest.NewTLSServer(nil) // provides a certificate and a client that trusts it
+	defer tlsServer.Close()
+	key, err := x509.MarshalPKCS8PrivateKey(tlsServer.TLS.Certificates[0].PrivateKey)
 	file := filepath.Join(t.TempDir(), "gateway.pem")
-	certificate := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: lender.Certificate().Raw})
+	certificate := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: tlsServer.Certificate().Raw})
 	both := append(certificate, pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: key})...)
 	if err := errors.Join(err, os.WriteFile(file, both, 0o600)); err != nil {
 		t.Fatal(err)
@@ -38,7 +38,7 @@ func TestADoorOpensToItsOwnAddressOnly(t *testing.T) {
 	for address, want := range map[string]int{
 		front: http.StatusOK, strings.TrimSuffix(front, "front") + "back": http.StatusNotFound, front + "/api/v1/me": http.StatusNotFound,
 	} {
-		answer, err := lender.Client().Get(address)
+		answer, err := tlsServer.Client().Get(address)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -18,18 +18,21 @@ import (
 	"holdfast/backend/service/metrics"
 )
 
-// The file is sealed also in a plain folder, with a key that everybody knows: then that is its checksum.
+// cipher returns the cipher for the cache file. In an unencrypted data folder its key is publicly known, and it only serves as a
+// checksum.
 func (t *Tally) cipher() cipher.AEAD {
 	key := sha256.Sum256(append([]byte("holdfast figures 2 "), t.Key...))
-	sealing, _ := chacha20poly1305.NewX(key[:]) // the key has its length
+	sealing, _ := chacha20poly1305.NewX(key[:]) // the key always has the right length
 	return sealing
 }
 
-// pieceFacts is how many facts are packed at a time. All at once would take several times the memory of the facts themselves.
-const pieceFacts = 4096
+// factsPerChunk is how many facts are encoded at a time. Encoding all at once would take several times the memory of the facts
+// themselves.
+const factsPerChunk = 4096
 
-// heading is the first piece of the file.
-type heading struct {
+// fileHeader is the first chunk of the file. It is stored with gob, so its field names must not change.
+type fileHeader struct {
+	// Under is the version of the rules, and Words are the interned strings of the facts.
 	Under    string
 	Position store.Position
 	Count    int
@@ -39,24 +42,24 @@ type heading struct {
 func (t *Tally) save() error { return diskfile.Write(t.File, 0o600, t.write) }
 
 func (t *Tally) write(file io.Writer) error {
-	pieces := gob.NewEncoder(file)
-	var before []byte
-	add := func(piece any) error {
+	chunks := gob.NewEncoder(file)
+	var previousNonce []byte
+	add := func(chunk any) error {
 		var plain bytes.Buffer
-		if err := gob.NewEncoder(&plain).Encode(piece); err != nil {
+		if err := gob.NewEncoder(&plain).Encode(chunk); err != nil {
 			return err
 		}
 		nonce := make([]byte, chacha20poly1305.NonceSizeX)
 		rand.Read(nonce)
-		// Each piece is sealed with the nonce of the one before it, so none can stand in another's place.
-		sealed := t.cipher().Seal(nonce, nonce, s2.Encode(nil, plain.Bytes()), before)
-		before = nonce
-		return pieces.Encode(sealed)
+		// Each chunk is authenticated with the nonce of the previous one, so chunks cannot be reordered or replaced.
+		sealed := t.cipher().Seal(nonce, nonce, s2.Encode(nil, plain.Bytes()), previousNonce)
+		previousNonce = nonce
+		return chunks.Encode(sealed)
 	}
-	if err := add(heading{t.Under, t.Position, len(t.Facts.Packed), t.Facts.Words}); err != nil {
+	if err := add(fileHeader{t.RulesVersion, t.Position, len(t.Facts.Packed), t.Facts.Words}); err != nil {
 		return err
 	}
-	for facts := range slices.Chunk(t.Facts.Packed, pieceFacts) {
+	for facts := range slices.Chunk(t.Facts.Packed, factsPerChunk) {
 		if err := add(facts); err != nil {
 			return err
 		}
@@ -64,39 +67,39 @@ func (t *Tally) write(file io.Writer) error {
 	return nil
 }
 
-// load begins with what the file holds; with nothing where it is missing, damaged or another's.
+// load reads the cache file. The cache starts empty if the file is missing, damaged or encrypted with another key.
 func (t *Tally) load() {
-	t.begin(held{})
+	t.reset(snapshot{})
 	file, err := os.Open(t.File)
 	if err != nil {
 		return
 	}
 	defer file.Close()
-	pieces := gob.NewDecoder(file)
-	var before []byte
-	next := func(piece any) bool {
+	chunks := gob.NewDecoder(file)
+	var previousNonce []byte
+	next := func(chunk any) bool {
 		var raw []byte
-		if pieces.Decode(&raw) != nil || len(raw) < chacha20poly1305.NonceSizeX {
+		if chunks.Decode(&raw) != nil || len(raw) < chacha20poly1305.NonceSizeX {
 			return false
 		}
 		nonce := raw[:chacha20poly1305.NonceSizeX]
-		raw, err := t.cipher().Open(nil, nonce, raw[len(nonce):], before)
+		raw, err := t.cipher().Open(nil, nonce, raw[len(nonce):], previousNonce)
 		if err == nil {
 			raw, err = s2.Decode(nil, raw)
 		}
-		before = nonce
-		return err == nil && gob.NewDecoder(bytes.NewReader(raw)).Decode(piece) == nil
+		previousNonce = nonce
+		return err == nil && gob.NewDecoder(bytes.NewReader(raw)).Decode(chunk) == nil
 	}
-	var head heading
+	var head fileHeader
 	if !next(&head) {
 		return
 	}
 	room := make([]metrics.Packed, 0, head.Count+saveAfter)
-	t.begin(held{Under: head.Under, Position: head.Position, Facts: metrics.Facts{Packed: room, Words: head.Words}})
+	t.reset(snapshot{RulesVersion: head.Under, Position: head.Position, Facts: metrics.Facts{Packed: room, Words: head.Words}})
 	for len(t.Facts.Packed) < head.Count {
 		var facts []metrics.Packed
 		if !next(&facts) {
-			t.begin(held{})
+			t.reset(snapshot{})
 			return
 		}
 		for _, fact := range facts {
@@ -105,7 +108,7 @@ func (t *Tally) load() {
 	}
 }
 
-// Forget removes the file, after something was removed for good.
+// RemoveFile deletes the cache file. It is called after data has been erased.
 func (t *Tally) Forget() error {
 	t.mu.Lock()
 	defer t.mu.Unlock()

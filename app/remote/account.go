@@ -20,17 +20,18 @@ import (
 	"holdfast/backend/itsm/integration/connection"
 )
 
-// Account is a mailbox at its servers.
+// Account holds the servers and credentials of a mailbox.
 type Account struct {
 	IMAP, SMTP, Folder string
 	User, Password     string
-	Domain             string // of the mailbox's address
+	Domain             string // the domain of the mailbox's address
 	Trust              Trust
-	// Token gives one for OAuth 2; nil: the password is used.
+	// Token fetches an OAuth 2 token. If it is nil, the password is used.
 	Token func(context.Context) (*oauth2.Token, error)
 }
 
-// AccountOf reads a mailbox. Its secret is a password, Microsoft's client secret, or the JSON key of a service account at Google.
+// NewAccount builds the account for a mailbox record. The secret is a password, a Microsoft client secret, or the JSON key of a Google
+// service account.
 func AccountOf(mailbox *record.State, secret string) (*Account, error) {
 	trust, err := Trusting(mailbox.Text(connection.FieldCertificate))
 	a := &Account{Trust: trust, User: mailbox.Text(identity.FieldEmail), Folder: cmp.Or(mailbox.Text(connection.FieldFolder), "INBOX")}
@@ -38,23 +39,23 @@ func AccountOf(mailbox *record.State, secret string) (*Account, error) {
 	a.IMAP, a.SMTP = connection.Servers(mailbox)
 	switch mailbox.Text(connection.FieldSignIn) {
 	case connection.Microsoft:
-		a.Token = microsoft("https://login.microsoftonline.com", mailbox.Text(connection.FieldTenant), mailbox.Text(connection.FieldClient), secret)
+		a.Token = microsoftTokenSource("https://login.microsoftonline.com", mailbox.Text(connection.FieldTenant), mailbox.Text(connection.FieldClient), secret)
 	case connection.Google:
-		a.Token = google("https://oauth2.googleapis.com", a.User, secret)
+		a.Token = googleTokenSource("https://oauth2.googleapis.com", a.User, secret)
 	default:
 		a.User, a.Password = cmp.Or(mailbox.Text(connection.FieldUser), a.User), secret
 	}
 	return a, err
 }
 
-func microsoft(authority, tenant, client, secret string) func(context.Context) (*oauth2.Token, error) {
+func microsoftTokenSource(authority, tenant, client, secret string) func(context.Context) (*oauth2.Token, error) {
 	return (&clientcredentials.Config{
 		TokenURL: authority + "/" + url.PathEscape(tenant) + "/oauth2/v2.0/token", AuthStyle: oauth2.AuthStyleInParams,
 		ClientID: client, ClientSecret: strings.TrimSpace(secret), Scopes: []string{"https://outlook.office365.com/.default"},
 	}).Token
 }
 
-func google(authority, user, keyFile string) func(context.Context) (*oauth2.Token, error) {
+func googleTokenSource(authority, user, keyFile string) func(context.Context) (*oauth2.Token, error) {
 	return func(ctx context.Context) (*oauth2.Token, error) {
 		var key map[string]string
 		if json.Unmarshal([]byte(strings.TrimPrefix(keyFile, "\ufeff")), &key) != nil || key["private_key"] == "" {
@@ -67,14 +68,14 @@ func google(authority, user, keyFile string) func(context.Context) (*oauth2.Toke
 	}
 }
 
-// bearer asks for a token at each sign-in, so that none is ever stale.
-func (a *Account) bearer(ctx context.Context) (xoauth2, error) {
+// fetchBearer requests a new token for each sign-in, so that it is never stale.
+func (a *Account) fetchBearer(ctx context.Context) (xoauth2, error) {
 	token, err := a.Token(a.Trust.Context(ctx))
 	if answer, is := errors.AsType[*oauth2.RetrieveError](err); is && answer.Response.StatusCode < http.StatusTooManyRequests {
 		return "", fault.Wrap(err, fault.Forbidden, op, "The provider gives no token. Its secret may have run out, or the consent is missing.")
 	}
 	if err != nil {
-		return "", Explained(err)
+		return "", NetworkFault(err)
 	}
 	return xoauth2("user=" + a.User + "\x01auth=Bearer " + token.AccessToken + "\x01\x01"), nil
 }
@@ -85,5 +86,5 @@ type xoauth2 string
 // Start implements sasl.Client.
 func (x xoauth2) Start() (string, []byte, error) { return "XOAUTH2", []byte(x), nil }
 
-// Next implements sasl.Client. A challenge announces a refusal, which comes after an empty answer.
+// Next implements sasl.Client. A challenge announces a failure, which the server sends after an empty response.
 func (xoauth2) Next([]byte) ([]byte, error) { return []byte{}, nil }

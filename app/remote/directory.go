@@ -18,18 +18,18 @@ import (
 	"holdfast/backend/itsm/people"
 )
 
-// Directory is an LDAP server, signed in to with the directory's own account.
+// Directory is a connection to an LDAP server, bound with the directory's service account.
 type Directory struct {
 	conn         *ldap.Conn
 	base, filter string
 }
 
 const (
-	usualFilter = "(|(objectClass=inetOrgPerson)(&(objectCategory=person)(objectClass=user)))"
-	pageEntries = 500
+	defaultFilter = "(|(objectClass=inetOrgPerson)(&(objectCategory=person)(objectClass=user)))"
+	pageSize      = 500
 )
 
-// attributes gives where Active Directory and OpenLDAP keep each field; the first that is filled counts.
+// attributes maps each person field to its attributes in Active Directory and OpenLDAP. The first one with a value is used.
 var attributes = map[string][]string{
 	identity.FieldTitle:      {"displayName", "cn"},
 	identity.FieldLogin:      {"sAMAccountName", "uid"},
@@ -39,7 +39,7 @@ var attributes = map[string][]string{
 	identity.FieldSite:       {"l", "physicalDeliveryOfficeName"},
 }
 
-// OpenDirectory connects. The connection ends with ctx, or by Close.
+// OpenDirectory connects and binds. The connection ends when ctx does or Close is called.
 func OpenDirectory(ctx context.Context, directory *record.State, password string) (*Directory, error) {
 	trust, err := Trusting(directory.Text(connection.FieldCertificate))
 	if err != nil {
@@ -49,24 +49,24 @@ func OpenDirectory(ctx context.Context, directory *record.State, password string
 	if err != nil {
 		return nil, err
 	}
-	d := &Directory{ldap.NewConn(l, false), directory.Text(connection.FieldBase), cmp.Or(directory.Text(connection.FieldFilter), usualFilter)}
+	d := &Directory{ldap.NewConn(l, false), directory.Text(connection.FieldBase), cmp.Or(directory.Text(connection.FieldFilter), defaultFilter)}
 	if !strings.HasPrefix(d.filter, "(") {
 		d.filter = "(" + d.filter + ")"
 	}
-	d.conn.SetTimeout(patience)
+	d.conn.SetTimeout(stepTimeout)
 	d.conn.Start()
-	if l.upgrade != nil && !l.local {
-		err = l.within(patience, func() error { return d.conn.StartTLS(l.upgrade) })
+	if l.startTLS != nil && !l.local {
+		err = l.withTimeout(stepTimeout, func() error { return d.conn.StartTLS(l.startTLS) })
 	}
 	if err == nil {
 		err = d.conn.Bind(directory.Text(connection.FieldUser), password)
 	}
 	if ldap.IsErrorAnyOf(err, ldap.LDAPResultInvalidCredentials, ldap.LDAPResultInvalidDNSyntax) {
-		err = refused(err)
+		err = credentialsFault(err)
 	}
 	if err != nil {
 		d.Close()
-		return nil, Explained(err)
+		return nil, NetworkFault(err)
 	}
 	return d, nil
 }
@@ -80,42 +80,43 @@ func (d *Directory) search(filter string) ([]*ldap.Entry, error) {
 	for _, names := range attributes {
 		wanted = append(wanted, names...)
 	}
-	found, err := d.conn.SearchWithPaging(&ldap.SearchRequest{BaseDN: d.base, Scope: ldap.ScopeWholeSubtree, Filter: filter, Attributes: wanted}, pageEntries)
+	found, err := d.conn.SearchWithPaging(&ldap.SearchRequest{BaseDN: d.base, Scope: ldap.ScopeWholeSubtree, Filter: filter, Attributes: wanted}, pageSize)
 	if err != nil {
 		return nil, fault.Wrap(err, fault.Invalid, op, "The search fails. Check its base and filter, and how many entries the account may read.")
 	}
 	return found.Entries, nil
 }
 
-// People gives all of them as they are at now, or fails: a part would make leavers of the others.
+// People returns all people, with their account status as of now. It never returns a partial list, which would turn the missing people
+// into leavers.
 func (d *Directory) People(now time.Time) (entries []people.Entry, err error) {
 	found, err := d.search(d.filter)
 	ids := map[string]string{}
 	for _, one := range found {
-		ids[strings.ToLower(one.DN)] = idOf(one)
+		ids[strings.ToLower(one.DN)] = entryID(one)
 	}
 	for _, one := range found {
-		entry := entryOf(one, now)
+		entry := toPersonEntry(one, now)
 		entry.Superior = ids[strings.ToLower(one.GetEqualFoldAttributeValue("manager"))]
 		entries = append(entries, entry)
 	}
 	return entries, err
 }
 
-// SignIn gives the entry of whoever has a login and a password; nil: nobody. Nothing else can be asked afterwards.
-// An address that another enabled account has too is left out, because it does not tell who signed in.
+// SignIn checks a login and password and returns the person's entry, or nil if they are wrong. The connection cannot be used
+// afterwards. An address that another enabled account shares is left out, because it does not identify who signed in.
 func (d *Directory) SignIn(login, password string, now time.Time) (*people.Entry, error) {
 	found, err := d.search(fmt.Sprintf("(&%s(|(uid=%[2]s)(sAMAccountName=%[2]s)(userPrincipalName=%[2]s)(mail=%[2]s)))", d.filter, ldap.EscapeFilter(login)))
-	if err != nil || len(found) != 1 || password == "" { // servers say yes to an empty one
+	if err != nil || len(found) != 1 || password == "" { // servers accept an empty password as an anonymous bind
 		return nil, err
 	}
-	entry := entryOf(found[0], now)
+	entry := toPersonEntry(found[0], now)
 	if address := entry.Texts[identity.FieldEmail]; address != "" {
 		holders, err := d.search(fmt.Sprintf("(&%s(mail=%s))", d.filter, ldap.EscapeFilter(address)))
 		if err != nil {
 			return nil, err
 		}
-		if slices.ContainsFunc(holders, func(other *ldap.Entry) bool { return idOf(other) != entry.ID && !isInactive(other, now) }) {
+		if slices.ContainsFunc(holders, func(other *ldap.Entry) bool { return entryID(other) != entry.ID && !isInactive(other, now) }) {
 			delete(entry.Texts, identity.FieldEmail)
 		}
 	}
@@ -124,17 +125,17 @@ func (d *Directory) SignIn(login, password string, now time.Time) (*people.Entry
 		return nil, nil
 	}
 	if err != nil {
-		return nil, Explained(err)
+		return nil, NetworkFault(err)
 	}
 	return &entry, nil
 }
 
-func idOf(e *ldap.Entry) string {
+func entryID(e *ldap.Entry) string {
 	return cmp.Or(hex.EncodeToString(e.GetEqualFoldRawAttributeValue("objectGUID")), e.GetEqualFoldAttributeValue("entryUUID"), strings.ToLower(e.DN))
 }
 
-func entryOf(e *ldap.Entry, now time.Time) people.Entry {
-	entry := people.Entry{ID: idOf(e), Texts: map[string]string{}, Off: isInactive(e, now)}
+func toPersonEntry(e *ldap.Entry, now time.Time) people.Entry {
+	entry := people.Entry{ID: entryID(e), Texts: map[string]string{}, Off: isInactive(e, now)}
 	for field, names := range attributes {
 		for _, name := range names {
 			entry.Texts[field] = cmp.Or(entry.Texts[field], strings.TrimSpace(strings.ToValidUTF8(e.GetEqualFoldAttributeValue(name), "")))

@@ -12,11 +12,11 @@ import (
 )
 
 const (
-	fetchTime     = 10 * time.Minute
-	fetchBytesMax = 200 << 20 // more than any provider lets through; the mailbox keeps the rest
+	transferTimeout = 10 * time.Minute
+	fetchBytesMax   = 200 << 20 // more than any provider accepts; the rest stays in the mailbox
 )
 
-// Bookmark says up to where a folder has been read.
+// Bookmark records how far a folder has been read.
 type Bookmark struct {
 	Folder   string
 	Validity uint32
@@ -40,22 +40,22 @@ func (b *Bookmark) Postpone(mail imap.UID) {
 // ErrUnreadable marks a failure that concerns one message only. The connection can still be used.
 var ErrUnreadable = errors.New("the server does not deliver the message")
 
-// Inbox is a folder that is open. It is for one goroutine.
+// Inbox is an open IMAP folder. It is not safe for concurrent use.
 type Inbox struct {
-	line   *line
-	client *imapclient.Client
-	end    Bookmark // when it was opened
-	news   chan struct{}
+	conn    *serverConn
+	client  *imapclient.Client
+	end     Bookmark // the end of the folder when it was opened
+	newMail chan struct{}
 }
 
-// OpenInbox signs in. The connection ends with ctx, or by Close.
+// OpenInbox signs in and selects the folder. The connection ends when ctx does or Close is called.
 func (a *Account) OpenInbox(ctx context.Context) (*Inbox, error) {
 	l, err := a.Trust.dial(ctx, a.IMAP, "143", "993", "993")
 	if err != nil {
 		return nil, err
 	}
-	in := &Inbox{line: l, news: make(chan struct{}, 1)}
-	if err := l.within(patience, func() error { return in.open(ctx, a) }); err != nil {
+	in := &Inbox{conn: l, newMail: make(chan struct{}, 1)}
+	if err := l.withTimeout(stepTimeout, func() error { return in.open(ctx, a) }); err != nil {
 		l.Close()
 		return nil, mailFault(err)
 	}
@@ -63,10 +63,10 @@ func (a *Account) OpenInbox(ctx context.Context) (*Inbox, error) {
 }
 
 func (in *Inbox) open(ctx context.Context, a *Account) (err error) {
-	options := &imapclient.Options{TLSConfig: in.line.upgrade, UnilateralDataHandler: &imapclient.UnilateralDataHandler{Mailbox: in.notice}}
-	if in.line.upgrade == nil || in.line.local {
-		in.client = imapclient.New(in.line, options)
-	} else if in.client, err = imapclient.NewStartTLS(in.line, options); err != nil {
+	options := &imapclient.Options{TLSConfig: in.conn.startTLS, UnilateralDataHandler: &imapclient.UnilateralDataHandler{Mailbox: in.onMailboxUpdate}}
+	if in.conn.startTLS == nil || in.conn.local {
+		in.client = imapclient.New(in.conn, options)
+	} else if in.client, err = imapclient.NewStartTLS(in.conn, options); err != nil {
 		return err
 	}
 	if err := in.signIn(ctx, a); err != nil {
@@ -80,9 +80,9 @@ func (in *Inbox) open(ctx context.Context, a *Account) (err error) {
 	return nil
 }
 
-func (in *Inbox) notice(*imapclient.UnilateralDataMailbox) {
+func (in *Inbox) onMailboxUpdate(*imapclient.UnilateralDataMailbox) {
 	select {
-	case in.news <- struct{}{}:
+	case in.newMail <- struct{}{}:
 	default:
 	}
 }
@@ -91,7 +91,7 @@ func (in *Inbox) signIn(ctx context.Context, a *Account) error {
 	if a.Token == nil {
 		return in.client.Login(a.User, a.Password).Wait()
 	}
-	token, err := a.bearer(ctx)
+	token, err := a.fetchBearer(ctx)
 	if err != nil {
 		return err
 	}
@@ -99,19 +99,19 @@ func (in *Inbox) signIn(ctx context.Context, a *Account) error {
 }
 
 // Resume returns the bookmark if it belongs to this folder, and otherwise one at the folder's end.
-func (in *Inbox) Resume(mark Bookmark) Bookmark {
-	if mark.Folder != in.end.Folder || mark.Validity != in.end.Validity {
+func (in *Inbox) Resume(bookmark Bookmark) Bookmark {
+	if bookmark.Folder != in.end.Folder || bookmark.Validity != in.end.Validity {
 		return in.end
 	}
-	return mark
+	return bookmark
 }
 
-// New returns, oldest first, all unread messages and those behind a bookmark, even if somebody has opened them meanwhile. It also
-// returns the bookmark behind them. Messages to retry are only in that bookmark, which drops those that have left the folder.
-func (in *Inbox) New(mark Bookmark) (mails []imap.UID, next Bookmark, err error) {
-	next = in.Resume(mark)
+// NewMessages returns, oldest first, all unread messages and those after a bookmark, even if somebody has opened them meanwhile. It
+// also returns the bookmark after them. Messages to retry are only in that bookmark, which drops those that have left the folder.
+func (in *Inbox) New(bookmark Bookmark) (mails []imap.UID, next Bookmark, err error) {
+	next = in.Resume(bookmark)
 	var recent []imap.UID
-	err = in.line.within(patience, func() (err error) {
+	err = in.conn.withTimeout(stepTimeout, func() (err error) {
 		if err := in.client.Noop().Wait(); err != nil {
 			return err
 		}
@@ -148,7 +148,7 @@ func (in *Inbox) search(criteria imap.SearchCriteria) ([]imap.UID, error) {
 // Fetch returns a message and leaves it unread. If the server refuses it or answers without content, the error is ErrUnreadable.
 func (in *Inbox) Fetch(mail imap.UID) (raw []byte, err error) {
 	whole := &imap.FetchItemBodySection{Peek: true, Partial: &imap.SectionPartial{Size: fetchBytesMax}}
-	err = in.line.within(fetchTime, func() error {
+	err = in.conn.withTimeout(transferTimeout, func() error {
 		found, err := in.client.Fetch(imap.UIDSetNum(mail), &imap.FetchOptions{BodySection: []*imap.FetchItemBodySection{whole}}).Collect()
 		for _, one := range found {
 			for _, section := range one.BodySection {
@@ -157,10 +157,10 @@ func (in *Inbox) Fetch(mail imap.UID) (raw []byte, err error) {
 		}
 		return err
 	})
-	said, answered := errors.AsType[*imap.Error](err)
+	response, answered := errors.AsType[*imap.Error](err)
 	switch {
-	case answered && backoffIn(said.Error()) == 0:
-		return nil, fmt.Errorf("%w: %s", ErrUnreadable, said.Text)
+	case answered && parseBackoff(response.Error()) == 0:
+		return nil, fmt.Errorf("%w: %s", ErrUnreadable, response.Text)
 	case err == nil && len(raw) == 0:
 		return nil, ErrUnreadable
 	}
@@ -170,7 +170,7 @@ func (in *Inbox) Fetch(mail imap.UID) (raw []byte, err error) {
 // Describe names a message so that an administrator can find it: by sender and subject, if the server reveals them.
 func (in *Inbox) Describe(mail imap.UID) string {
 	name := fmt.Sprintf("UID %d", mail)
-	_ = in.line.within(patience, func() error { // without an envelope, the UID has to do
+	_ = in.conn.withTimeout(stepTimeout, func() error { // without an envelope, the UID has to do
 		found, err := in.client.Fetch(imap.UIDSetNum(mail), &imap.FetchOptions{Envelope: true}).Collect()
 		if len(found) > 0 && found[0].Envelope != nil && len(found[0].Envelope.From) > 0 {
 			name += fmt.Sprintf(" (%s, %q)", found[0].Envelope.From[0].Addr(), found[0].Envelope.Subject)
@@ -180,27 +180,27 @@ func (in *Inbox) Describe(mail imap.UID) string {
 	return name
 }
 
-// MarkRead is all that is ever done to a mailbox.
+// MarkRead marks messages as read. This is the only modification that Holdfast makes to a mailbox.
 func (in *Inbox) MarkRead(mails []imap.UID) error {
 	read := &imap.StoreFlags{Op: imap.StoreFlagsAdd, Silent: true, Flags: []imap.Flag{imap.FlagSeen}}
-	return mailFault(in.line.within(patience, func() error { return in.client.Store(imap.UIDSetNum(mails...), read, nil).Close() }))
+	return mailFault(in.conn.withTimeout(stepTimeout, func() error { return in.client.Store(imap.UIDSetNum(mails...), read, nil).Close() }))
 }
 
-// Wait returns when the server tells of mail, and after a time at the latest: some cannot tell, and others forget to.
-func (in *Inbox) Wait(most time.Duration) error {
-	return mailFault(in.line.within(most+patience, func() error {
+// Wait returns when the server announces new mail, or after the timeout, because some servers lack IDLE and others miss messages.
+func (in *Inbox) Wait(timeout time.Duration) error {
+	return mailFault(in.conn.withTimeout(timeout+stepTimeout, func() error {
 		if in.client.Caps().Has(imap.CapIdle) {
 			idling, err := in.client.Idle()
 			if err != nil {
 				return err
 			}
-			defer idling.Wait() // a broken line shows at the next command
+			defer idling.Wait() // a broken connection shows at the next command
 			defer idling.Close()
 		}
 		select {
-		case <-in.news:
+		case <-in.newMail:
 		case <-in.client.Closed():
-		case <-time.After(most):
+		case <-time.After(timeout):
 		}
 		return nil
 	}))

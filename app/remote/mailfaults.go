@@ -24,8 +24,8 @@ var (
 	suggestedBackoff = regexp.MustCompile(`(?i)backoff time:?\s*(\d{1,12})\s*(seconds?)?`) // Exchange counts in milliseconds
 )
 
-// backoffIn returns how long a response asks the client to wait, or zero if it is not about throttling.
-func backoffIn(response string) time.Duration {
+// parseBackoff returns how long a response asks the client to wait, or zero if it is not about throttling.
+func parseBackoff(response string) time.Duration {
 	if found := suggestedBackoff.FindStringSubmatch(response); found != nil {
 		milliseconds, _ := strconv.ParseInt(found[1], 10, 64) // twelve digits always fit
 		if found[2] != "" {
@@ -39,29 +39,29 @@ func backoffIn(response string) time.Duration {
 	return 0
 }
 
-// throttled is a response that asks the client to stay away for a time.
-type throttled struct {
+// throttledError is a response that asks the client to wait.
+type throttledError struct {
 	error
 	backoff time.Duration
 }
 
-// Backoff returns how long the server that caused an error wants to be left alone, or zero.
+// Backoff returns how long the server that caused an error asked the client to wait, or zero.
 func Backoff(err error) time.Duration {
-	found, _ := errors.AsType[throttled](err)
+	found, _ := errors.AsType[throttledError](err)
 	return found.backoff
 }
 
-// statusOf returns the enhanced status code of an SMTP response, or "".
-func statusOf(err error) string {
-	said, is := errors.AsType[*smtp.SMTPError](err)
-	if !is || said.EnhancedCode[0] <= 0 {
+// enhancedStatus returns the enhanced status code of an SMTP response, or "".
+func enhancedStatus(err error) string {
+	response, is := errors.AsType[*smtp.SMTPError](err)
+	if !is || response.EnhancedCode[0] <= 0 {
 		return ""
 	}
-	return fmt.Sprintf("%d.%d.%d", said.EnhancedCode[0], said.EnhancedCode[1], said.EnhancedCode[2])
+	return fmt.Sprintf("%d.%d.%d", response.EnhancedCode[0], response.EnhancedCode[1], response.EnhancedCode[2])
 }
 
-// mailFault is Explained for IMAP and SMTP servers.
-func mailFault(err error) error { return responseFault(err, Explained) }
+// mailFault is NetworkFault for IMAP and SMTP servers.
+func mailFault(err error) error { return responseFault(err, NetworkFault) }
 
 // responseFault explains the responses that mean the same at every step of a session. It leaves any other refusal to the step's
 // own explanation, which never sees a network failure.
@@ -71,9 +71,9 @@ func responseFault(err error, otherwise func(error) error) error {
 	}
 	fromIMAP, isIMAP := errors.AsType[*imap.Error](err)
 	fromSMTP, isSMTP := errors.AsType[*smtp.SMTPError](err)
-	switch backoff := backoffIn(err.Error()); {
+	switch backoff := parseBackoff(err.Error()); {
 	case backoff > 0:
-		return fault.Wrap(throttled{err, backoff}, fault.Unavailable, op,
+		return fault.Wrap(throttledError{err, backoff}, fault.Unavailable, op,
 			"The mail server is throttling this mailbox. Holdfast waits as long as the server asks, and then continues.")
 	case isIMAP && strings.Contains(fromIMAP.Text, "authenticated but not connected"):
 		return fault.Wrap(err, fault.Forbidden, op,
@@ -83,17 +83,17 @@ func responseFault(err error, otherwise func(error) error) error {
 	case isIMAP, isSMTP:
 		return otherwise(err)
 	}
-	return Explained(err)
+	return NetworkFault(err)
 }
 
 func signInFault(err error) error {
 	return responseFault(err, func(err error) error {
 		// Microsoft uses this status for a wrong password too, and then says so.
-		if statusOf(err) == "5.7.139" && !strings.Contains(err.Error(), "credentials were incorrect") {
+		if enhancedStatus(err) == "5.7.139" && !strings.Contains(err.Error(), "credentials were incorrect") {
 			return fault.Wrap(err, fault.Forbidden, op,
 				"Microsoft 365 blocks this way of signing in. Enable Authenticated SMTP for the mailbox, and sign in with an app registration.")
 		}
-		return refused(err)
+		return credentialsFault(err)
 	})
 }
 

@@ -112,7 +112,7 @@ func FuzzBackoff(f *testing.F) {
 		f.Add(response)
 	}
 	f.Fuzz(func(t *testing.T, response string) {
-		if got := backoffIn(response); got < 0 || got > backoffMax {
+		if got := parseBackoff(response); got < 0 || got > backoffMax {
 			t.Errorf("%q: %v", response, got)
 		}
 	})

@@ -1,4 +1,5 @@
-// Package remote speaks to other people's servers: IMAP, SMTP, LDAP, OAuth and webhooks. Its faults say what an administrator can do.
+// Package remote contains the clients for external servers: IMAP, SMTP, LDAP, OAuth and webhooks. Its errors tell an administrator what
+// to do.
 package remote
 
 import (
@@ -20,13 +21,13 @@ import (
 
 const op = "remote"
 
-// patience bounds each step of a conversation.
-const patience = 30 * time.Second
+// stepTimeout limits each step of a protocol exchange.
+const stepTimeout = 30 * time.Second
 
-// Trust is how servers are verified.
+// Trust holds the certificate authorities that servers are verified against. The zero value uses the system's.
 type Trust struct{ roots *x509.CertPool }
 
-// Trusting gives the system's authorities, and those of a PEM text beside them.
+// NewTrust returns the system's certificate authorities plus those in a PEM text.
 func Trusting(certificates string) (Trust, error) {
 	if certificates == "" {
 		return Trust{}, nil
@@ -41,33 +42,36 @@ func Trusting(certificates string) (Trust, error) {
 	return Trust{roots}, nil
 }
 
-func (t Trust) of(host string) *tls.Config { return &tls.Config{ServerName: host, RootCAs: t.roots} }
+func (t Trust) tlsConfig(host string) *tls.Config {
+	return &tls.Config{ServerName: host, RootCAs: t.roots}
+}
 
-// Client gives one that follows no redirect and keeps no connection.
+// Client returns an HTTP client that follows no redirects and keeps no connections open.
 func (t Trust) Client() *http.Client {
 	return &http.Client{
-		Transport: &http.Transport{TLSClientConfig: t.of(""), Proxy: http.ProxyFromEnvironment, DisableKeepAlives: true}, Timeout: patience,
+		Transport: &http.Transport{TLSClientConfig: t.tlsConfig(""), Proxy: http.ProxyFromEnvironment, DisableKeepAlives: true}, Timeout: stepTimeout,
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
 }
 
-// Context has the OAuth libraries use Client.
+// Context returns a context that makes the OAuth libraries use Client.
 func (t Trust) Context(ctx context.Context) context.Context {
 	return context.WithValue(ctx, oauth2.HTTPClient, t.Client())
 }
 
-// line is a connection that ends with its context.
-type line struct {
+// serverConn is a connection that closes when its context ends.
+type serverConn struct {
 	net.Conn
 	port  string
-	local bool // it does not leave this computer, and nobody named a certificate: it needs no TLS
-	// upgrade is for STARTTLS; nil where the line is encrypted already.
-	upgrade *tls.Config
-	release func() bool
+	local bool // it is a loopback connection and no certificate is configured, so it needs no TLS
+	// startTLS is the configuration for STARTTLS. It is nil if the connection is already encrypted.
+	startTLS *tls.Config
+	release  func() bool
 }
 
-// dial takes host, host:port, or either behind a scheme such as imaps://. plain and secure are the protocol's ports, usual the one for a bare host.
-func (t Trust) dial(ctx context.Context, server, plain, secure, usual string) (*line, error) {
+// dial connects to a host or host:port, optionally with a scheme such as imaps://. plain and secure are the protocol's ports, and
+// defaultPort is used for a bare host.
+func (t Trust) dial(ctx context.Context, server, plain, secure, defaultPort string) (*serverConn, error) {
 	if !strings.Contains(server, "://") {
 		server = "//" + server
 	}
@@ -75,51 +79,51 @@ func (t Trust) dial(ctx context.Context, server, plain, secure, usual string) (*
 	if err != nil || address.Hostname() == "" {
 		return nil, fault.New(fault.Invalid, op, "Write the server as a name with a port, such as mail.example.org:993.")
 	}
-	wrapped := strings.HasSuffix(address.Scheme, "s")
-	if wrapped {
-		usual = secure
+	implicitTLS := strings.HasSuffix(address.Scheme, "s")
+	if implicitTLS {
+		defaultPort = secure
 	} else if address.Scheme != "" {
-		usual = plain
+		defaultPort = plain
 	}
-	host, port := address.Hostname(), cmp.Or(address.Port(), usual)
-	conn, err := (&net.Dialer{Timeout: patience}).DialContext(ctx, "tcp", net.JoinHostPort(host, port))
+	host, port := address.Hostname(), cmp.Or(address.Port(), defaultPort)
+	conn, err := (&net.Dialer{Timeout: stepTimeout}).DialContext(ctx, "tcp", net.JoinHostPort(host, port))
 	if err != nil {
-		return nil, Explained(err)
+		return nil, NetworkFault(err)
 	}
-	l := &line{Conn: conn, port: port, release: context.AfterFunc(ctx, func() { conn.Close() })}
+	l := &serverConn{Conn: conn, port: port, release: context.AfterFunc(ctx, func() { conn.Close() })}
 	l.local = t.roots == nil && (host == "localhost" || net.ParseIP(host).IsLoopback())
-	if wrapped || port == secure {
-		secured := tls.Client(conn, t.of(host))
-		if l.Conn, err = secured, l.within(patience, secured.Handshake); err != nil {
+	if implicitTLS || port == secure {
+		secured := tls.Client(conn, t.tlsConfig(host))
+		if l.Conn, err = secured, l.withTimeout(stepTimeout, secured.Handshake); err != nil {
 			l.Close()
-			return nil, Explained(err)
+			return nil, NetworkFault(err)
 		}
 	} else {
-		l.upgrade = t.of(host)
+		l.startTLS = t.tlsConfig(host)
 	}
 	return l, nil
 }
 
-// within cuts the line when a step takes too long: servers fall silent without closing it.
-func (l *line) within(most time.Duration, step func() error) error {
+// withTimeout runs a step and closes the connection if it takes too long, because servers can stop responding without closing it.
+func (l *serverConn) withTimeout(timeout time.Duration, step func() error) error {
 	conn := l.Conn
-	defer time.AfterFunc(most, func() { conn.Close() }).Stop()
+	defer time.AfterFunc(timeout, func() { conn.Close() }).Stop()
 	return step()
 }
 
 // Close implements net.Conn.
-func (l *line) Close() error {
+func (l *serverConn) Close() error {
 	l.release()
 	return l.Conn.Close()
 }
 
-// Explained gives a failure of the network as a fault; faults and nil stay as they are.
-func Explained(err error) error {
+// NetworkFault wraps a network error in a fault that explains it. Faults and nil are returned unchanged.
+func NetworkFault(err error) error {
 	if _, is := errors.AsType[*fault.Fault](err); is || err == nil {
 		return err
 	}
 	if failed, is := errors.AsType[*url.Error](err); is {
-		err = failed.Err // the address may hold a token
+		err = failed.Err // the URL may contain a token
 	}
 	sentence := "The server does not answer, or not as expected. Check its name and port."
 	if strings.Contains(err.Error(), "x509: ") { // the libraries pass it on as text
@@ -128,6 +132,6 @@ func Explained(err error) error {
 	return fault.Wrap(err, fault.Unavailable, op, sentence)
 }
 
-func refused(err error) error {
+func credentialsFault(err error) error {
 	return fault.Wrap(err, fault.Forbidden, op, "The server refuses the sign-in. Check the user name, and enter the secret again.")
 }

@@ -23,7 +23,7 @@ import (
 	"holdfast/app/remote/remotetest"
 )
 
-// The providers' answers are those of their documentation.
+// The responses are taken from the providers' documentation.
 func TestTokensOfMicrosoftAndGoogle(t *testing.T) {
 	t.Parallel()
 	var answer, asked atomic.Value
@@ -43,8 +43,8 @@ func TestTokensOfMicrosoftAndGoogle(t *testing.T) {
 	trust, _ := Trusting(certificate)
 	inbox, outbox := remotetest.StartIMAP(t), remotetest.StartSMTP(t)
 	for question, a := range map[string]Account{
-		`^/north/oauth2/v2.0/token.*client_credentials.*https://outlook.office365.com/.default`: {Token: microsoft(provider.URL, "north", "app", "secret")},
-		`^/token.*jwt-bearer.*"scope":"https://mail.google.com/".*"sub":"help@n.example"`:       {Token: google(provider.URL, "help@n.example", string(keyFile))},
+		`^/north/oauth2/v2.0/token.*client_credentials.*https://outlook.office365.com/.default`: {Token: microsoftTokenSource(provider.URL, "north", "app", "secret")},
+		`^/token.*jwt-bearer.*"scope":"https://mail.google.com/".*"sub":"help@n.example"`:       {Token: googleTokenSource(provider.URL, "help@n.example", string(keyFile))},
 	} {
 		a.IMAP, a.SMTP, a.Folder, a.User, a.Trust = inbox.Address, outbox.Address, "INBOX", "help@n.example", trust
 		for _, step := range [][2]string{
@@ -94,11 +94,11 @@ func TestTheSignature(t *testing.T) {
 }
 
 func TestAnEntryOfActiveDirectory(t *testing.T) {
-	got := entryOf(ldap.NewEntry("CN=Ana", map[string][]string{
+	got := toPersonEntry(ldap.NewEntry("CN=Ana", map[string][]string{
 		"objectGUID": {"\x01\xff"}, "displayName": {"Ana Lima"}, "cn": {"Ana"}, "sAMAccountName": {"alima"}, "mail": {"Ana@n.example"}, "userAccountControl": {"514"},
 		"proxyAddresses": {"SMTP:ana@n.example", "smtp:lima@n.example", "X500:/o=Exchange"},
 	}), time.Time{})
-	if said := fmt.Sprintln(got.ID, got.Texts["title"], got.Texts["login"], got.OtherEmails, got.Off); said != "01ff Ana Lima alima [lima@n.example] true\n" {
-		t.Error(said)
+	if text := fmt.Sprintln(got.ID, got.Texts["title"], got.Texts["login"], got.OtherEmails, got.Off); text != "01ff Ana Lima alima [lima@n.example] true\n" {
+		t.Error(text)
 	}
 }

@@ -15,24 +15,25 @@ import (
 	"holdfast/backend/format/mail"
 )
 
-// Refusal is a server's no to one delivery. Others may pass.
+// Rejection is a server's refusal of one delivery. Other deliveries may still succeed.
 type Refusal struct {
 	Answer string
-	Status string // of mail: as RFC 3463 has it
+	Status string // for mail, the RFC 3463 status code
 	Final  bool
-	After  time.Duration // the server asks for so much time
+	After  time.Duration // how long the server asks the client to wait
 }
 
 // Error implements error.
 func (r *Refusal) Error() string { return r.Answer }
 
-// Sender is a connection to an SMTP server. It is for one goroutine.
+// Sender is a connection to an SMTP server. It is not safe for concurrent use.
 type Sender struct {
-	line   *line
+	conn   *serverConn
 	client *smtp.Client
 }
 
-// OpenSender signs in where the server asks for that. Only this computer, and a relay on port 25 that gets no secret, may do without TLS.
+// OpenSender connects, and signs in if the server offers authentication. TLS is required, except on loopback and for a relay on port
+// 25, which is sent no secret.
 func (a *Account) OpenSender(ctx context.Context) (*Sender, error) {
 	s, err := a.openSender(ctx, false)
 	if err != nil && strings.Contains(err.Error(), "doesn't support STARTTLS") {
@@ -46,16 +47,16 @@ func (a *Account) openSender(ctx context.Context, plain bool) (*Sender, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &Sender{line: l}
-	err = l.within(patience, func() (err error) {
+	s := &Sender{conn: l}
+	err = l.withTimeout(stepTimeout, func() (err error) {
 		if plain && !l.local && l.port != "25" {
 			return fault.New(fault.Forbidden, op, "The server offers no TLS on this port. Try 587 or 465.")
 		}
 		host, _ := os.Hostname()
 		name := helloName(host, a.Domain)
-		if l.upgrade == nil || plain {
+		if l.startTLS == nil || plain {
 			s.client = smtp.NewClient(l)
-		} else if s.client, err = smtp.NewClientStartTLS(helloConn{l, name}, l.upgrade); err != nil {
+		} else if s.client, err = smtp.NewClientStartTLS(helloConn{l, name}, l.startTLS); err != nil {
 			return err
 		}
 		if err := s.client.Hello(name); err != nil || plain && !l.local {
@@ -74,7 +75,7 @@ func (s *Sender) signIn(ctx context.Context, a *Account) (err error) {
 	mechanism := sasl.NewPlainClient("", a.User, a.Password)
 	switch asks, _ := s.client.Extension("AUTH"); {
 	case a.Token != nil:
-		if mechanism, err = a.bearer(ctx); err != nil {
+		if mechanism, err = a.fetchBearer(ctx); err != nil {
 			return err
 		}
 	case !asks || a.Password == "":
@@ -85,43 +86,43 @@ func (s *Sender) signIn(ctx context.Context, a *Account) (err error) {
 	return signInFault(s.client.Auth(mechanism))
 }
 
-// Send hands over a letter. Its error is a *Refusal where that is about this letter alone.
+// Send sends a mail. The error is a *Rejection if it concerns only this mail.
 func (s *Sender) Send(letter *mail.Letter) error {
 	raw, err := letter.Bytes()
 	if to := mail.Addresses(letter.To.Email); err != nil || len(to) != 1 || !strings.EqualFold(to[0].Email, letter.To.Email) {
 		return &Refusal{Answer: "bad address", Status: "5.1.3", Final: true}
 	}
-	if most, _ := s.client.MaxMessageSize(); most > 0 && len(raw) > most {
+	if sizeMax, _ := s.client.MaxMessageSize(); sizeMax > 0 && len(raw) > sizeMax {
 		const tooLarge = "With its files the mail takes %.1f MiB, and the mail server accepts at most %.1f MiB. Send smaller files."
-		return &Refusal{Answer: fmt.Sprintf(tooLarge, float64(len(raw))/(1<<20), float64(most)/(1<<20)), Status: "5.3.4", Final: true}
+		return &Refusal{Answer: fmt.Sprintf(tooLarge, float64(len(raw))/(1<<20), float64(sizeMax)/(1<<20)), Status: "5.3.4", Final: true}
 	}
-	return s.line.within(fetchTime, func() error {
+	return s.conn.withTimeout(transferTimeout, func() error {
 		switch err := s.client.Mail(letter.From.Email, nil); {
 		case err == nil:
-			return s.refusal(s.hand(letter.To.Email, raw))
-		case mail.LimitsSender(statusOf(err)):
-			return s.refusal(err)
+			return s.rejection(s.transmit(letter.To.Email, raw))
+		case mail.LimitsSender(enhancedStatus(err)):
+			return s.rejection(err)
 		default:
 			return senderFault(err)
 		}
 	})
 }
 
-// refusal turns the server's response to one mail into a *Refusal, and prepares the connection for the next mail.
-func (s *Sender) refusal(err error) error {
-	said, is := errors.AsType[*smtp.SMTPError](err)
+// rejection turns the server's response to one mail into a *Rejection, and prepares the connection for the next mail.
+func (s *Sender) rejection(err error) error {
+	response, is := errors.AsType[*smtp.SMTPError](err)
 	if !is {
 		return mailFault(err)
 	}
 	_ = s.client.Reset() // a broken connection shows at the next mail
-	status := statusOf(err)
+	status := enhancedStatus(err)
 	// An administrator can change a policy, such as one against relaying, and a quota resets by itself. The mail waits for both.
-	waits := said.Temporary() || strings.HasPrefix(status, "5.7.") || mail.LimitsSender(status)
-	answer := fmt.Sprintf("%d %s %s", said.Code, status, said.Message)
-	return &Refusal{Answer: answer, Status: status, Final: !waits, After: backoffIn(said.Message)}
+	waits := response.Temporary() || strings.HasPrefix(status, "5.7.") || mail.LimitsSender(status)
+	answer := fmt.Sprintf("%d %s %s", response.Code, status, response.Message)
+	return &Refusal{Answer: answer, Status: status, Final: !waits, After: parseBackoff(response.Message)}
 }
 
-func (s *Sender) hand(to string, raw []byte) error {
+func (s *Sender) transmit(to string, raw []byte) error {
 	if err := s.client.Rcpt(to, nil); err != nil {
 		return err
 	}
@@ -137,6 +138,6 @@ func (s *Sender) hand(to string, raw []byte) error {
 
 // Close ends the connection.
 func (s *Sender) Close() error {
-	defer s.line.Close()
-	return s.line.within(time.Second, s.client.Quit)
+	defer s.conn.Close()
+	return s.conn.withTimeout(time.Second, s.client.Quit)
 }

@@ -17,31 +17,32 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// Webhook is an address that takes signed calls, as Standard Webhooks 1.0 has them.
+// Webhook is an endpoint that receives calls signed according to Standard Webhooks 1.0.
 type Webhook struct {
 	URL, Secret string
 	Trust       Trust
 }
 
 const (
-	secretPrefix   = "whsec_"
-	answerBytesMax = 200
-	retryAfterMax  = 24 * time.Hour
+	secretPrefix     = "whsec_"
+	responseBytesMax = 200
+	retryAfterMax    = 24 * time.Hour
 )
 
-// NewWebhookSecret draws one.
+// NewWebhookSecret generates a random signing secret.
 func NewWebhookSecret() string {
 	return secretPrefix + base64.StdEncoding.EncodeToString([]byte(rand.Text()))
 }
 
 func signature(secret, id, timestamp string, body []byte) string {
-	key, _ := base64.StdEncoding.DecodeString(strings.TrimPrefix(secret, secretPrefix)) // secrets are made here
+	key, _ := base64.StdEncoding.DecodeString(strings.TrimPrefix(secret, secretPrefix)) // secrets come from NewWebhookSecret
 	mac := hmac.New(sha256.New, key)
 	fmt.Fprintf(mac, "%s.%s.%s", id, timestamp, body)
 	return "v1," + base64.StdEncoding.EncodeToString(mac.Sum(nil))
 }
 
-// Call gives the beginning of the answer. Any status but 2xx is a *Refusal, which is final for 410.
+// Call posts a signed body and returns the status and the start of the response. Any status other than 2xx is a *Rejection, which is
+// permanent for 410.
 func (w Webhook) Call(ctx context.Context, id string, body []byte, now time.Time) (string, error) {
 	request, err := http.NewRequestWithContext(ctx, http.MethodPost, w.URL, bytes.NewReader(body))
 	if err != nil || !strings.HasPrefix(request.URL.Scheme, "http") {
@@ -54,11 +55,11 @@ func (w Webhook) Call(ctx context.Context, id string, body []byte, now time.Time
 	request.Header.Set("Webhook-Signature", signature(w.Secret, id, timestamp, body))
 	response, err := w.Trust.Client().Do(request)
 	if err != nil {
-		return "", Explained(err)
+		return "", NetworkFault(err)
 	}
 	defer response.Body.Close()
-	said, _ := io.ReadAll(io.LimitReader(response.Body, answerBytesMax)) // the status decides
-	answer := strings.TrimSpace(strconv.Itoa(response.StatusCode) + " " + string(said))
+	excerpt, _ := io.ReadAll(io.LimitReader(response.Body, responseBytesMax)) // only the status matters
+	answer := strings.TrimSpace(strconv.Itoa(response.StatusCode) + " " + string(excerpt))
 	if response.StatusCode/100 == 2 {
 		return answer, nil
 	}

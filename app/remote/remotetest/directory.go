@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// Where the directory's people are, and the account that reads them.
+// The base DN of the people, and the service account that reads them.
 const (
 	Base   = "o=northlake"
 	Reader = "uid=user0," + Base
@@ -41,18 +41,18 @@ manager: ` + Reader + `
 userPassword: $password
 `
 
-// StartLDAP starts OpenLDAP with user0, user1 and so on. Like Active Directory it gives many only in pages, and says yes to an empty password.
-// More are further entries, as Account writes them.
+// StartLDAP starts OpenLDAP with the accounts user0, user1 and so on. Like Active Directory, it returns large results only in pages and
+// accepts an empty password. more holds further entries, as Account formats them.
 func StartLDAP(t testing.TB, people int, more ...string) *Server {
 	s := newServer(t)
-	s.certify(t)
+	s.writeCertificate(t)
 	settings, entries := s.write(t, "settings", slapdSettings), []string{"dn: " + Base + "\nobjectClass: organization\n"}
 	for i := range people {
 		entries = append(entries, fmt.Sprintf(personEntry, i))
 	}
 	entries = append(entries, more...)
-	if said, err := exec.Command("/usr/sbin/slapadd", "-q", "-f", settings, "-l", s.write(t, "people", strings.Join(entries, ""))).CombinedOutput(); err != nil {
-		t.Fatalf("%v %s", err, said)
+	if output, err := exec.Command("/usr/sbin/slapadd", "-q", "-f", settings, "-l", s.write(t, "people", strings.Join(entries, ""))).CombinedOutput(); err != nil {
+		t.Fatalf("%v %s", err, output)
 	}
 	s.command = []string{"/usr/sbin/slapd", "-d", "0", "-f", settings, "-h", "ldap://" + s.Address}
 	s.Start(t)

@@ -58,13 +58,13 @@ service imap-login {
 }
 `
 
-// IMAP is Dovecot with one mailbox, whatever the user is called.
+// IMAP is a Dovecot server with a single mailbox that every user name opens.
 type IMAP struct {
 	*Server
 	client *imapclient.Client
 }
 
-// StartIMAP adds settings to Dovecot's.
+// StartIMAP starts Dovecot with additional settings.
 func StartIMAP(t testing.TB, settings ...string) *IMAP {
 	s := newServer(t)
 	owner, err := user.Current()
@@ -75,7 +75,7 @@ func StartIMAP(t testing.TB, settings ...string) *IMAP {
 	group, err := user.LookupGroupId(owner.Gid)
 	must(t, err)
 	must(t, errors.Join(os.Mkdir(s.folder+"/mail", 0o777), os.Chmod(s.folder+"/mail", 0o777)))
-	s.certify(t)
+	s.writeCertificate(t)
 	s.command = []string{"/usr/sbin/dovecot", "-F", "-c", s.write(t, "settings", strings.Join(settings, "\n")+fmt.Sprintf(dovecotSettings, owner.Username, group.Name))}
 	s.Start(t)
 	client, err := imapclient.DialInsecure(s.Address, nil)
@@ -94,7 +94,7 @@ func (s *IMAP) Deliver(t testing.TB, raw string, flags ...imap.Flag) {
 	must(t, err)
 }
 
-// Unread counts the mails that nobody has marked.
+// Unread counts the unread mails.
 func (s *IMAP) Unread(t testing.TB) int {
 	status, err := s.client.Status("INBOX", &imap.StatusOptions{NumUnseen: true}).Wait()
 	must(t, err)
@@ -156,10 +156,10 @@ loop.run_forever()
 // SMTP is aiosmtpd. It asks for STARTTLS and a sign-in, and refuses EHLO localhost and addresses that begin with unknown@.
 type SMTP struct{ *Server }
 
-// StartSMTP starts one.
+// StartSMTP starts aiosmtpd.
 func StartSMTP(t testing.TB) *SMTP {
 	s := newServer(t)
-	s.certify(t)
+	s.writeCertificate(t)
 	s.command = []string{"/usr/bin/python3", s.write(t, "server.py", smtpProgram)}
 	s.Start(t)
 	return &SMTP{s}
@@ -170,7 +170,7 @@ func (s *SMTP) Respond(t testing.TB, command, response string) {
 	s.write(t, "response-"+command, response)
 }
 
-// Take gives the mails that have arrived since it was last asked.
+// Take returns and removes the mails that have arrived since the last call.
 func (s *SMTP) Take(t testing.TB) (mails []*mail.Mail) {
 	for _, raw := range s.TakeRaw(t) {
 		mails = append(mails, mail.Read([]byte(raw)))

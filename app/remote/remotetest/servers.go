@@ -1,4 +1,4 @@
-// Package remotetest starts real servers for one test, on loopback: Dovecot, aiosmtpd and OpenLDAP, as Debian has them.
+// Package remotetest starts real servers on loopback for the duration of a test: Debian's Dovecot, aiosmtpd and OpenLDAP.
 package remotetest
 
 import (
@@ -19,10 +19,10 @@ import (
 	"time"
 )
 
-// Password is that of every account. Dovecot takes it as an OAuth token too.
+// Password is the password of every account. Dovecot also accepts it as an OAuth token.
 const Password = "correct-horse-battery"
 
-// Server is one that can be stopped, and started again at its address.
+// Server is a server process that can be stopped and restarted at the same address.
 type Server struct {
 	Address string
 	folder  string
@@ -38,7 +38,7 @@ func must(t testing.TB, err error) {
 }
 
 func newServer(t testing.TB) *Server {
-	folder, err := os.MkdirTemp("", "server") // t.TempDir is too long for sockets, and shut to the servers' own users
+	folder, err := os.MkdirTemp("", "server") // t.TempDir is too long for socket paths, and the servers' own users cannot access it
 	must(t, err)
 	must(t, os.Chmod(folder, 0o755))
 	free, err := net.Listen("tcp", "127.0.0.1:0")
@@ -52,7 +52,7 @@ func newServer(t testing.TB) *Server {
 	return s
 }
 
-// write fills in $folder and $port, and gives the file's path.
+// write writes a file into the server's folder, replacing $folder, $port and $password, and returns its path.
 func (s *Server) write(t testing.TB, name, text string) string {
 	_, port, _ := net.SplitHostPort(s.Address)
 	path := filepath.Join(s.folder, name)
@@ -60,14 +60,14 @@ func (s *Server) write(t testing.TB, name, text string) string {
 	return path
 }
 
-// Start returns once it listens.
+// Start starts the server and waits until it listens.
 func (s *Server) Start(t testing.TB) {
 	t.Helper()
-	said, err := os.Create(filepath.Join(s.folder, "said"))
+	stderr, err := os.Create(filepath.Join(s.folder, "said"))
 	must(t, err)
-	defer said.Close()
+	defer stderr.Close()
 	s.running = exec.Command(s.command[0], s.command[1:]...)
-	s.running.Stderr = said
+	s.running.Stderr = stderr
 	if err := s.running.Start(); err != nil {
 		s.running = nil
 		t.Fatalf("%v; ./build/test.sh go installs the servers", err)
@@ -78,11 +78,11 @@ func (s *Server) Start(t testing.TB) {
 			return
 		}
 	}
-	why, _ := os.ReadFile(said.Name())
+	why, _ := os.ReadFile(stderr.Name())
 	t.Fatalf("%s does not listen: %s", s.command[0], why)
 }
 
-// Stop waits until it has ended.
+// Stop stops the server and waits until it has exited.
 func (s *Server) Stop() {
 	if s.running != nil {
 		_ = s.running.Process.Signal(syscall.SIGTERM)
@@ -91,7 +91,7 @@ func (s *Server) Stop() {
 	}
 }
 
-// Certificate gives the PEM with which the servers speak TLS, and its key.
+// Certificate returns the servers' TLS certificate and its key, both as PEM.
 var Certificate = sync.OnceValues(func() (string, string) {
 	key, _ := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	own := &x509.Certificate{
@@ -103,7 +103,7 @@ var Certificate = sync.OnceValues(func() (string, string) {
 	return string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: signed})), string(pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: private}))
 })
 
-func (s *Server) certify(t testing.TB) {
+func (s *Server) writeCertificate(t testing.TB) {
 	certificate, key := Certificate()
 	s.write(t, "certificate", certificate)
 	s.write(t, "key", key)

@@ -18,17 +18,17 @@ func day(text string) time.Time {
 
 var march = Period{day("2026-03-01"), day("2026-04-01")}
 
-func answer(name string, by *Dimension, facts []Fact) string {
+func evaluate(name string, by *Dimension, facts []Fact) string {
 	f, _ := Standard().Called(name)
 	total, rows := (&Question{Figure: f, Period: march, Now: day("2026-12-01"), By: by}).Answer(FactsOf(facts...))
-	said := fmt.Sprint(*cmp.Or(total.Value, new(math.NaN())), total.Count, total.Statistics)
+	text := fmt.Sprint(*cmp.Or(total.Value, new(math.NaN())), total.Count, total.Statistics)
 	for _, row := range rows {
-		said += fmt.Sprint(" ", row.Key, ":", *row.Value)
+		text += fmt.Sprint(" ", row.Key, ":", *row.Value)
 	}
-	return said
+	return text
 }
 
-func lived(lives ...Life) []Fact {
+func factsOfHistories(lives ...Life) []Fact {
 	facts := make([]Fact, len(lives))
 	for i := range lives {
 		lives[i].Tell(&facts[i])
@@ -36,7 +36,7 @@ func lived(lives ...Life) []Fact {
 	return facts
 }
 
-func noted(what Happening, per int64, values ...int64) []Fact {
+func factsWithValues(what Happening, per int64, values ...int64) []Fact {
 	var f Fact
 	for _, value := range values {
 		f.Note(what, march.From, value*per)
@@ -44,30 +44,30 @@ func noted(what Happening, per int64, values ...int64) []Fact {
 	return []Fact{f}
 }
 
-// Cases 34 to 38.
+// Worked examples for satisfaction, NPS, backlog, first-contact resolution and time to resolution.
 func TestTheWorkedCases(t *testing.T) {
 	var aged []Life
 	for created := range strings.FieldsSeq("2026-03-31 2026-03-24 2026-03-23 2026-03-01 2026-02-28 2025-12-31 2025-12-30") {
 		aged = append(aged, Life{Created: day(created).Add(23 * time.Hour)})
 	}
 	old, at := day("2026-02-02"), day("2026-03-02")
-	solved, cancelled, once := []Turn{{at, Resolved}}, []Turn{{at, Cancelled}}, []time.Time{at}
-	reopened := func(days int) []Turn { return append(solved, Turn{at.AddDate(0, 0, days), Reopened}) }
-	contacts := lived(Life{Called: true, Turns: solved}, Life{Responses: once, Turns: solved}, Life{Responses: append(once, at), Turns: solved},
+	solved, cancelled, once := []Transition{{at, Resolved}}, []Transition{{at, Cancelled}}, []time.Time{at}
+	reopened := func(days int) []Transition { return append(solved, Transition{at.AddDate(0, 0, days), Reopened}) }
+	contacts := factsOfHistories(Life{Called: true, Turns: solved}, Life{Responses: once, Turns: solved}, Life{Responses: append(once, at), Turns: solved},
 		Life{Called: true, HandOvers: once, Turns: solved}, Life{Called: true, Turns: reopened(3)}, Life{Called: true, Turns: reopened(9)},
 		Life{Alert: true, Turns: solved}, Life{Turns: cancelled})
-	many := func(n int, created time.Time, turns ...Turn) []Fact {
-		return slices.Repeat(lived(Life{Created: created, Turns: turns}), n)
+	many := func(n int, created time.Time, turns ...Transition) []Fact {
+		return slices.Repeat(factsOfHistories(Life{Created: created, Turns: turns}), n)
 	}
-	flow := slices.Concat(many(8, old), many(30, old, solved...), many(2, old, cancelled...), many(25, at), many(3, old, Turn{old, Resolved}, Turn{at, Reopened}))
+	flow := slices.Concat(many(8, old), many(30, old, solved...), many(2, old, cancelled...), many(25, at), many(3, old, Transition{old, Resolved}, Transition{at, Reopened}))
 	for want, got := range map[string]string{
-		"71.4 7 map[mean:3.86] 1:1 2:0 3:1 4:2 5:3": answer("satisfaction", new(Mark), noted(Rated, 1, 5, 5, 4, 3, 1, 4, 5)),
-		"NaN 4 map[]":         answer("satisfaction", nil, noted(Rated, 1, 5, 5, 5, 5)),
-		"20 10 map[mean:7.1]": answer("nps", nil, noted(Recommended, 1, 10, 9, 9, 8, 7, 6, 3, 10, 0, 9)),
-		"7 7 map[] 0-7:2 8-30:2 31-90:2 over 90:1": answer("backlog", new(Age), lived(aged...)),
-		"50 6 map[]":                           answer("first_contact", nil, contacts),
-		"36 36 map[]":                          answer("backlog", nil, flow),
-		"15 5 map[mean:131 median:15 p90:600]": answer("resolution", nil, noted(Solved, 60_000, 10, 12, 15, 18, 600)),
+		"71.4 7 map[mean:3.86] 1:1 2:0 3:1 4:2 5:3": evaluate("satisfaction", new(Mark), factsWithValues(Rated, 1, 5, 5, 4, 3, 1, 4, 5)),
+		"NaN 4 map[]":         evaluate("satisfaction", nil, factsWithValues(Rated, 1, 5, 5, 5, 5)),
+		"20 10 map[mean:7.1]": evaluate("nps", nil, factsWithValues(Recommended, 1, 10, 9, 9, 8, 7, 6, 3, 10, 0, 9)),
+		"7 7 map[] 0-7:2 8-30:2 31-90:2 over 90:1": evaluate("backlog", new(Age), factsOfHistories(aged...)),
+		"50 6 map[]":                           evaluate("first_contact", nil, contacts),
+		"36 36 map[]":                          evaluate("backlog", nil, flow),
+		"15 5 map[mean:131 median:15 p90:600]": evaluate("resolution", nil, factsWithValues(Solved, 60_000, 10, 12, 15, 18, 600)),
 	} {
 		if got != want {
 			t.Errorf("%s, want %s", got, want)
@@ -79,7 +79,8 @@ func TestPeriodsGoByTheCalendar(t *testing.T) {
 	if before := march.Before(); !before.From.Equal(day("2026-02-01")) || !before.To.Equal(march.From) {
 		t.Error(before)
 	}
-	for _, name := range []string{"Europe/Berlin", "America/Santiago", "America/Havana"} { // two of them leave a midnight out
+	// the last two skip a midnight when daylight saving time begins
+	for _, name := range []string{"Europe/Berlin", "America/Santiago", "America/Havana"} {
 		zone, _ := time.LoadLocation(name)
 		year := Period{time.Date(2026, 1, 1, 0, 0, 0, 0, zone), time.Date(2027, 1, 1, 0, 0, 0, 0, zone)}
 		for step, want := range map[string]int{"day": 365, "week": 53, Time: 12, "quarter": 4, "year": 1} {

@@ -7,7 +7,7 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// Dashboard is some figures side by side.
+// Dashboard is a set of metrics that are shown side by side.
 type Dashboard struct {
 	Key    string   `json:"key" yaml:"-"`
 	Label  string   `json:"label" yaml:"label" minLength:"1"`
@@ -16,7 +16,7 @@ type Dashboard struct {
 	Tiles  []Tile   `json:"tiles" yaml:"tiles"`
 }
 
-// Tile is one of them.
+// Tile is one metric on a dashboard, with its grouping and filters.
 type Tile struct {
 	Figure string   `json:"figure" yaml:"figure"`
 	By     string   `json:"by,omitempty" yaml:"by,omitempty"`
@@ -25,7 +25,7 @@ type Tile struct {
 
 const tilesMax = 24
 
-// Check says what is wrong with it.
+// Validate returns an error if the dashboard has too many tiles or names an unknown period, metric or dimension.
 func (d *Dashboard) Check(known Catalogue) error {
 	_, err := PeriodCalled(d.Period, time.Unix(0, 0).UTC())
 	if len(d.Tiles) > tilesMax {
@@ -46,7 +46,7 @@ func (d *Dashboard) Check(known Catalogue) error {
 	return err
 }
 
-// UsualDashboards gives those that every site has. A file with the key of one takes its place.
+// DefaultDashboards returns the dashboards that every site has. A configuration file with the same key replaces one.
 func UsualDashboards() []Dashboard {
 	return []Dashboard{
 		{Key: "my-day", Label: "My day", Period: "7d", Tiles: []Tile{

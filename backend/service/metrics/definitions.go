@@ -7,7 +7,7 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// The units.
+// The units of metrics.
 const (
 	Count        = "count"
 	Minutes      = "minutes"
@@ -17,13 +17,13 @@ const (
 	Money        = "money"
 )
 
-// Which way a figure gets better; 0: neither.
+// The values of Metric.Better. Zero means that neither direction is better.
 const (
-	Less = -1
-	More = 1
+	Less           = -1
+	HigherIsBetter = 1
 )
 
-// Figure is one that can be asked for.
+// Metric defines something that can be reported, such as the backlog or the time to resolution.
 type Figure struct {
 	Name, Label, Unit string
 	Of                Happening
@@ -32,52 +32,55 @@ type Figure struct {
 	Definition        string
 }
 
-var tickets = []Dimension{
+var ticketDimensions = []Dimension{
 	Service, Team, Assignee, Priority, Category, Subcategory, Kind, Channel, Customer, Caller, Site, Location, Status, Impact, Urgency, Outcome, Policy,
 }
 
-func with(own Dimension) []Dimension { return append([]Dimension{own}, tickets...) }
+// withTicketDimensions returns a metric's own dimension followed by those that all ticket metrics have.
+func withTicketDimensions(own Dimension) []Dimension {
+	return append([]Dimension{own}, ticketDimensions...)
+}
 
-var definitions = []*Figure{
-	{"created", "Created", Count, Created, 0, tickets,
+var standardMetrics = []*Figure{
+	{"created", "Created", Count, Created, 0, ticketDimensions,
 		"Incidents and requests that were opened in the period."},
-	{"resolved", "Resolved", Count, Resolved, 0, tickets,
+	{"resolved", "Resolved", Count, Resolved, 0, ticketDimensions,
 		"Steps from open or on hold to resolved or closed. A ticket that is resolved twice counts twice."},
-	{"cancelled", "Cancelled", Count, Cancelled, 0, tickets,
+	{"cancelled", "Cancelled", Count, Cancelled, 0, ticketDimensions,
 		"Open tickets that were cancelled, or merged into another."},
-	{"reopened", "Reopened", Count, Reopened, Less, tickets,
+	{"reopened", "Reopened", Count, Reopened, Less, ticketDimensions,
 		"Steps back to open or on hold. A step that its author undid is none."},
-	{"backlog", "Backlog", Count, Open, Less, with(Age),
+	{"backlog", "Backlog", Count, Open, Less, withTicketDimensions(Age),
 		"Tickets that were open or on hold at the end of the period. Their age is in calendar days since they were opened."},
-	{"reassigned", "Reassigned", Count, Reassigned, Less, tickets,
+	{"reassigned", "Reassigned", Count, Reassigned, Less, ticketDimensions,
 		"Hand-overs of a ticket from one team to another."},
-	{"first_response", "Time to first response", Minutes, Responded, Less, tickets,
+	{"first_response", "Time to first response", Minutes, Responded, Less, ticketDimensions,
 		"From opening to an agent's first public reply, counted when that is given. A call that an agent logs here is answered at once."},
-	{"first_response_open", "First response in open hours", Minutes, RespondedInHours, Less, tickets,
+	{"first_response_open", "First response in open hours", Minutes, RespondedInHours, Less, ticketDimensions,
 		"The time to first response within the hours of the ticket's service level, without holds."},
-	{"resolution", "Time to resolution", Minutes, Solved, Less, tickets,
+	{"resolution", "Time to resolution", Minutes, Solved, Less, ticketDimensions,
 		"From opening to the last resolution, of tickets that were resolved in the period and still are."},
-	{"resolution_open", "Resolution in open hours", Minutes, SolvedInHours, Less, tickets,
+	{"resolution_open", "Resolution in open hours", Minutes, SolvedInHours, Less, ticketDimensions,
 		"The time to resolution within the hours of the ticket's service level, without holds."},
-	{"first_contact", "Resolved at first contact", Percent, FirstContact, More, tickets,
+	{"first_contact", "Resolved at first contact", Percent, FirstContact, HigherIsBetter, ticketDimensions,
 		"Of first resolutions, without alerts: by the first team, with one call or reply, not reopened within 7 days. The last 7 days are provisional."},
-	{"sla", "Service levels kept", Percent, Promised, More, with(Clock),
+	{"sla", "Service levels kept", Percent, SLAOutcome, HigherIsBetter, withTicketDimensions(Clock),
 		"Of the clocks that were met or ran out in the period, those met in time. A clock counts when it runs out, also while its ticket is open."},
-	{"due_today", "Runs out today", Count, Promised, Less, with(Clock),
+	{"due_today", "Runs out today", Count, SLAOutcome, Less, withTicketDimensions(Clock),
 		"Clocks that run out between now and midnight unless somebody acts, whatever the period."},
-	{"availability", "Availability", Percent, Up, More, []Dimension{Service, Team, Customer},
+	{"availability", "Availability", Percent, Up, HigherIsBetter, []Dimension{Service, Team, Customer},
 		"Of a service's agreed hours, less announced maintenance, the time in which neither it nor anything that it needs was down."},
 	{"performance", "Speed of services", Milliseconds, Measured, Less, []Dimension{Service, Category, Site, Customer},
 		"Of the measurements that checks note each day, or that are imported. Their title is their category."},
-	{"change_success", "Successful changes", Percent, Changed, More, []Dimension{Service, Team, Category, Site, Customer},
+	{"change_success", "Successful changes", Percent, Changed, HigherIsBetter, []Dimension{Service, Team, Category, Site, Customer},
 		"Of the changes closed in the period, the successful ones, also with issues. Each counts for its first service; its type is its category."},
 	{"cost", "Cost", Money, Spent, Less, []Dimension{Service, Category, Site},
 		"Contracts, licences and expenses, spread over their months and counted on the first of each; work and parts on their day."},
 	{"charge", "Charges", Money, Charged, 0, []Dimension{Customer, Service},
 		"Each month's cost of a service, split to the cent among its customers. With what nobody is charged, it equals the cost."},
-	{"satisfaction", "Satisfaction (CSAT)", Percent, Rated, More, with(Mark),
+	{"satisfaction", "Satisfaction (CSAT)", Percent, Rated, HigherIsBetter, withTicketDimensions(Mark),
 		"Of the marks from 1 to 5 given in the period, the 4s and 5s. A ticket's last answer counts. Below 5 answers there is no figure."},
-	{"nps", "Recommendation (NPS)", Score, Recommended, More, with(Mark),
+	{"nps", "Recommendation (NPS)", Score, Recommended, HigherIsBetter, withTicketDimensions(Mark),
 		"The percentage of answers 9 and 10 less that of 0 to 6. Below 5 answers there is no figure."},
 }
 
@@ -85,9 +88,9 @@ var definitions = []*Figure{
 type Catalogue []*Figure
 
 // Standard returns the metrics that exist whichever areas are registered. Callers must not modify them.
-func Standard() Catalogue { return slices.Clip(definitions) }
+func Standard() Catalogue { return slices.Clip(standardMetrics) }
 
-// Names gives what scripts call them.
+// Names returns the names by which scripts and the API refer to the metrics.
 func (c Catalogue) Names() (names []string) {
 	for _, f := range c {
 		names = append(names, f.Name)
@@ -95,7 +98,7 @@ func (c Catalogue) Names() (names []string) {
 	return names
 }
 
-// Called gives one by its name. Faults: fault.NotFound.
+// Lookup returns the metric with a name, ignoring case and treating "-" as "_". It fails with fault.NotFound.
 func (c Catalogue) Called(name string) (*Figure, error) {
 	if at := slices.Index(c.Names(), strings.ReplaceAll(strings.ToLower(name), "-", "_")); at >= 0 {
 		return c[at], nil
@@ -103,7 +106,7 @@ func (c Catalogue) Called(name string) (*Figure, error) {
 	return nil, fault.Newf(fault.NotFound, "figure.Called", "There is no figure called %q. There are: %s.", name, strings.Join(c.Names(), ", "))
 }
 
-// Dimension gives one of its own by name or label. Faults: fault.Invalid.
+// Dimension returns one of the metric's dimensions by name or label. It fails with fault.Invalid.
 func (f *Figure) Dimension(name string) (Dimension, error) {
 	var names []string
 	for _, d := range f.Dimensions {
@@ -112,16 +115,16 @@ func (f *Figure) Dimension(name string) (Dimension, error) {
 		}
 		names = append(names, d.Name())
 	}
-	return 0, fault.Newf(fault.Invalid, "figure.Dimension", "%s has no %q. It has %s, and groups by %s.", f.Name, name, strings.Join(names, ", "), strings.Join(steps, ", "))
+	return 0, fault.Newf(fault.Invalid, "figure.Dimension", "%s has no %q. It has %s, and groups by %s.", f.Name, name, strings.Join(names, ", "), strings.Join(intervals, ", "))
 }
 
-// Ahead reports whether it tells what will happen.
-func (f *Figure) Ahead() bool { return f.Of == Promised && f.Unit == Count }
+// IsForecast reports whether the metric counts future events, namely SLA targets that are about to be breached.
+func (f *Figure) Ahead() bool { return f.Of == SLAOutcome && f.Unit == Count }
 
-// Timed reports whether it has a median, a mean and a 90th percentile.
+// IsDuration reports whether the metric measures time, and so has a median, a mean and a 90th percentile.
 func (f *Figure) Timed() bool { return f.Unit == Minutes || f.Unit == Milliseconds }
 
-// Reaches reports whether a value is as good as a target. Where neither way is better, the target is an upper limit.
+// MeetsTarget reports whether a value is at least as good as a target. If neither direction is better, the target is an upper limit.
 func (f *Figure) Reaches(value, target float64) bool {
-	return value == target || (value > target) == (f.Better == More)
+	return value == target || (value > target) == (f.Better == HigherIsBetter)
 }

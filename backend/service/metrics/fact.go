@@ -1,4 +1,5 @@
-// Package metrics is the one home of figures: what each means, and how it is reckoned from what records tell.
+// Package metrics defines the metrics that reports and dashboards show, and computes them. Each record is reduced to a Fact, which
+// holds its dimension values and timestamped data points. A Query filters, groups and aggregates those points.
 package metrics
 
 import (
@@ -8,10 +9,10 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Dimension is what figures are grouped and filtered by.
+// Dimension is an attribute by which metrics are grouped and filtered.
 type Dimension int
 
-// The dimensions. A fact keeps those before Customer; the others follow from it.
+// The dimensions. A Fact stores those before Customer; the others are derived when a query runs.
 const (
 	Kind Dimension = iota
 	Site
@@ -58,80 +59,80 @@ var dimensions = [...]record.Choice{
 	Mark:        {Key: "mark", Label: "Mark"},
 }
 
-// Name gives what scripts call it; where a field holds it, that is the field's name.
+// Name returns the name that scripts use. If a record field holds the dimension, this is the field's name.
 func (d Dimension) Name() string { return dimensions[d].Key }
 
-// Label gives what people call it.
+// Label returns the name that people see.
 func (d Dimension) Label() string { return dimensions[d].Label }
 
-// None is the key of those that have nothing in a dimension.
+// None is the row key for records that have no value in a dimension.
 const None = "-"
 
-// Happening is what a point tells of.
+// Event is the type of a data point.
 type Happening uint8
 
-// The happenings, with what Value and Weight of their points are. Times are in milliseconds.
+// The events. The comments say what a point's Value and Weight hold. Durations are in milliseconds.
 const (
 	Created Happening = iota
 	Resolved
 	Reopened
 	Cancelled
 	Reassigned
-	Open             // from At until Value; Weight: when the ticket was made
-	Responded        // after so long
-	RespondedInHours // the same in open hours
-	Solved           // after so long, for the last time
+	Open             // the ticket was open from At until Value; Weight is when it was created
+	Responded        // Value is the time to the first response
+	RespondedInHours // the same in business hours
+	Solved           // Value is the time to the latest resolution
 	SolvedInHours
-	FirstContact // 1 or 0
-	Promised     // 1: kept, 0: broken. One that lies ahead breaks then, unless something happens
-	Rated        // 1 to 5
-	Recommended  // 0 to 10
-	Changed      // 1: it went well
+	FirstContact // 1 if the ticket was resolved at first contact, otherwise 0
+	SLAOutcome   // 1 if the SLA target was met, 0 if breached; a future point is the breach that happens unless somebody acts
+	Rated        // the rating, from 1 to 5
+	Recommended  // the recommendation score, from 0 to 10
+	Changed      // 1 if the change succeeded, otherwise 0
 	Measured
-	Up      // of Weight agreed
+	Up      // Value is the uptime out of Weight, the agreed service time
 	Spent   // cents
 	Charged // cents
 	// No metric counts these two. They mark archived records that the costs and charges of earlier months depend on.
 	InputArchived
 	PersonArchived
-	// AreaEvent is the event of every metric that an area registers. Point.Clock holds the name of the metric.
+	// AreaEvent is the event of every metric that an area registers. Point.Label holds the name of the metric.
 	AreaEvent
 )
 
-// Point is one thing that happened. Instants are Unix milliseconds.
+// Point is a data point: one event at one instant. Instants are Unix milliseconds.
 type Point struct {
 	At, Value, Weight int64
 	What              Happening
-	Clock             string // of a promise
+	Clock             string // the name of the SLA clock, or of an area's metric
 }
 
-// Fact is all that figures need of one record.
+// Fact holds everything that metrics need to know about one record.
 type Fact struct {
-	First, Last int64  // no point lies outside
-	Tells       uint32 // a bit for each happening among the points
+	First, Last int64  // the time range that contains all points
+	EventMask   uint32 // one bit for each event that occurs among the points
 	Points      []Point
 	ID          record.ID
-	Keys        [Customer]string // as the record is now
+	Keys        [Customer]string // the record's current value in each stored dimension
 }
 
-// Add takes a point in.
+// Add appends a point and updates the time range and the event mask.
 func (f *Fact) Add(p Point) {
 	if len(f.Points) == 0 {
 		f.First, f.Last = p.At, p.At
 	}
 	f.Points, f.First, f.Last = append(f.Points, p), min(f.First, p.At), max(f.Last, p.At)
-	f.Tells |= 1 << p.What
+	f.EventMask |= 1 << p.What
 	if p.What == Open {
 		f.Last = max(f.Last, p.Value)
 	}
 }
 
-// Note is Add for a point without weight.
-func (f *Fact) Note(what Happening, at time.Time, value int64) {
-	f.Add(Point{What: what, At: at.UnixMilli(), Value: value})
+// AddValue adds a point that has no weight.
+func (f *Fact) Note(event Happening, at time.Time, value int64) {
+	f.Add(Point{What: event, At: at.UnixMilli(), Value: value})
 }
 
-// FactOf gives one with a record's keys and no points.
+// NewFact returns a fact with the record's dimension values and no points.
 func FactOf(state *record.State) Fact {
 	f := Fact{ID: state.ID}
 	for d := range Customer {
@@ -145,9 +146,9 @@ func FactOf(state *record.State) Fact {
 	return f
 }
 
-// Whether gives the value of a point that is part of a share.
-func Whether(so bool) int64 {
-	if so {
+// BoolValue returns 1 for true and 0 for false, the values of a point that counts towards a percentage.
+func Whether(condition bool) int64 {
+	if condition {
 		return 1
 	}
 	return 0

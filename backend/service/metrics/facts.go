@@ -8,24 +8,27 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Facts are those of many records, packed into a quarter of their size: a million tickets have to fit a laptop. The zero value is empty. Any number may read
-// them while nobody puts one.
+// Facts holds the facts of many records, packed to a quarter of their size so that a million tickets fit on a laptop. The zero value is
+// empty. Concurrent reads are safe while nothing is being added.
 type Facts struct {
 	Packed []Packed
-	Words  []string // keys and clocks, each once; Packed has their places
+	Words  []string // the interned keys and labels; packed facts refer to them by index
 	codes  map[string]uint64
 }
 
-// Packed is one fact among Facts, and means nothing without their Words.
+// Packed is one fact in Facts. It can only be decoded with their Strings. The cache file stores it with gob, so its field names must
+// not change.
 type Packed struct {
 	First, Last int64
-	Tells       uint32
-	ID          record.ID
-	// Bytes are the length of the keys, the keys, and each point behind its happening and its length, so that a question skips what it is not about.
+	// Tells is the fact's EventMask.
+	Tells uint32
+	ID    record.ID
+	// Bytes holds the length of the keys, the keys, and then the points. Each point starts with its event and its length, so that a
+	// query can skip other events.
 	Bytes []byte
 }
 
-// FactsOf packs some.
+// PackFacts packs the given facts.
 func FactsOf(all ...Fact) *Facts {
 	facts := &Facts{}
 	for i := range all {
@@ -34,16 +37,16 @@ func FactsOf(all ...Fact) *Facts {
 	return facts
 }
 
-// Pack gives a fact as it is to stand in Packed, and takes its words in.
+// Pack encodes a fact and interns its strings. The caller stores the result in Packed.
 func (s *Facts) Pack(f *Fact) Packed {
 	packed := make([]byte, 1, 256)
 	for _, key := range f.Keys {
-		packed = binary.AppendUvarint(packed, s.code(key))
+		packed = binary.AppendUvarint(packed, s.intern(key))
 	}
 	packed[0] = byte(len(packed))
 	for _, p := range f.Points {
 		begins := len(packed)
-		if p.What == Open { // both are instants near its own
+		if p.What == Open { // both are instants close to At, so the differences are shorter
 			p.Value, p.Weight = p.Value-p.At, p.Weight-p.At
 		}
 		packed = append(packed, byte(p.What), 0)
@@ -51,14 +54,15 @@ func (s *Facts) Pack(f *Fact) Packed {
 			packed = binary.AppendVarint(packed, number)
 		}
 		if p.Clock != "" {
-			packed = binary.AppendUvarint(packed, s.code(p.Clock))
+			packed = binary.AppendUvarint(packed, s.intern(p.Clock))
 		}
 		packed[begins+1] = byte(len(packed) - begins)
 	}
-	return Packed{First: f.First, Last: f.Last, Tells: f.Tells, ID: f.ID, Bytes: append(make([]byte, 0, len(packed)), packed...)}
+	return Packed{First: f.First, Last: f.Last, Tells: f.EventMask, ID: f.ID, Bytes: append(make([]byte, 0, len(packed)), packed...)}
 }
 
-func (s *Facts) code(word string) uint64 {
+// intern returns the index of a string in Strings, adding it if necessary.
+func (s *Facts) intern(word string) uint64 {
 	if s.codes == nil {
 		s.codes = make(map[string]uint64, len(s.Words))
 		for code, known := range s.Words {
@@ -67,18 +71,18 @@ func (s *Facts) code(word string) uint64 {
 	}
 	code, known := s.codes[word]
 	if !known {
-		word = strings.Clone(word) // it may be part of a whole record's bytes
+		word = strings.Clone(word) // a substring would keep the whole encoded record in memory
 		code = uint64(len(s.Words))
 		s.codes[word], s.Words = code, append(s.Words, word)
 	}
 	return code
 }
 
-// Key gives what a fact has in one of the dimensions before Customer.
+// Key returns a fact's value in one of the stored dimensions, those before Customer.
 func (s *Facts) Key(f *Packed, d Dimension) string {
 	at := 1
 	for ; d > 0; at++ {
-		if f.Bytes[at] < 0x80 { // the last byte of a number
+		if f.Bytes[at] < 0x80 { // the last byte of a varint
 			d--
 		}
 	}
@@ -86,18 +90,18 @@ func (s *Facts) Key(f *Packed, d Dimension) string {
 	return s.Words[code]
 }
 
-// Points goes through those of a fact that tell of one happening.
+// Points iterates over a fact's points of one event.
 func (s *Facts) Points(f *Packed, of Happening) iter.Seq[Point] {
 	return func(yield func(Point) bool) {
 		for rest := f.Bytes[f.Bytes[0]:]; len(rest) > 0; rest = rest[rest[1]:] {
-			if Happening(rest[0]) == of && !yield(s.point(f, rest[:rest[1]])) {
+			if Happening(rest[0]) == of && !yield(s.decodePoint(f, rest[:rest[1]])) {
 				return
 			}
 		}
 	}
 }
 
-func (s *Facts) point(f *Packed, packed []byte) Point {
+func (s *Facts) decodePoint(f *Packed, packed []byte) Point {
 	var numbers [3]int64
 	rest := packed[2:]
 	for i := range numbers {

@@ -12,10 +12,10 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// Period is [From, To), in the zone in which its days begin. A zero From is the beginning of all.
+// Period is the interval [From, To), in the time zone that defines its days. A zero From means that it has no lower bound.
 type Period struct{ From, To time.Time }
 
-// Periods gives those that have a name.
+// Periods returns the named periods.
 func Periods() []record.Choice {
 	return []record.Choice{
 		{Key: "today", Label: "Today"},
@@ -30,9 +30,9 @@ func Periods() []record.Choice {
 	}
 }
 
-// PeriodCalled gives one of them as it is at an instant, in that instant's zone. Faults: fault.Invalid.
+// NamedPeriod returns the named period as of now, in the time zone of now. It fails with fault.Invalid.
 func PeriodCalled(key string, now time.Time) (Period, error) {
-	tomorrow, month, week := floor(now, "day").AddDate(0, 0, 1), floor(now, "month"), floor(now, "week")
+	tomorrow, month, week := startOfInterval(now, "day").AddDate(0, 0, 1), startOfInterval(now, "month"), startOfInterval(now, "week")
 	days := func(n int) Period { return Period{tomorrow.AddDate(0, 0, -n), tomorrow} }
 	all := map[string]Period{
 		"today": days(1), "7d": days(7), "30d": days(30), "90d": days(90), "last_week": {week.AddDate(0, 0, -7), week}, "last_month": {month.AddDate(0, -1, 0), month},
@@ -44,7 +44,8 @@ func PeriodCalled(key string, now time.Time) (Period, error) {
 	return Period{}, fault.Newf(fault.Invalid, "figure.PeriodCalled", "There is no period %q. There are: %s.", key, strings.Join(slices.Sorted(maps.Keys(all)), ", "))
 }
 
-// Before gives the period to compare with: the same days of the months before where it begins with a month, otherwise as many days.
+// Previous returns the period to compare with. If the period starts on the first of a month and is longer than a week, that is the same
+// days of the preceding months. Otherwise it is the same number of days immediately before.
 func (p Period) Before() Period {
 	from, last := sla.DateOf(p.From), sla.DateOf(p.To.Add(-time.Millisecond))
 	days := from.DaysUntil(last) + 1
@@ -55,17 +56,18 @@ func (p Period) Before() Period {
 	return Period{p.From.AddDate(0, -months, 0), sla.DateOf(p.To).AddMonths(-months).Midnight(p.To.Location())}
 }
 
-// Time groups by whichever step fits the period.
+// Time groups by the interval that suits the length of the period.
 const Time = "time"
 
-var steps = []string{Time, "day", "week", "month", "quarter", "year"}
+var intervals = []string{Time, "day", "week", "month", "quarter", "year"}
 
-// IsStep reports whether a name groups by time.
-func IsStep(by string) bool { return slices.Contains(steps, by) }
+// IsInterval reports whether a grouping is by time and not by a dimension.
+func IsStep(by string) bool { return slices.Contains(intervals, by) }
 
-func floor(at time.Time, step string) time.Time {
+// startOfInterval returns the start of the day, week, month, quarter or year that contains at. Weeks start on Monday.
+func startOfInterval(at time.Time, interval string) time.Time {
 	year, month, day := at.Date()
-	switch step {
+	switch interval {
 	case "week":
 		day -= (int(at.Weekday()) + 6) % 7
 	case "month":
@@ -76,42 +78,42 @@ func floor(at time.Time, step string) time.Time {
 		month, day = 1, 1
 	}
 	date := sla.DateOf(time.Date(year, month, day, 0, 0, 0, 0, time.UTC))
-	return sla.Always(at.Location()).At(date, 0) // in some zones a midnight is left out
+	return sla.Always(at.Location()).At(date, 0) // some zones skip midnight when daylight saving time begins
 }
 
-// Part is one step of a period, cut to it.
+// Bucket is one interval of a period, clipped to that period.
 type Part struct {
 	Period
 	Key string // 2026-03-09, 2026-W11, 2026-03, 2026-Q1, 2026
 }
 
-const partsMax = 5000
+const bucketsMax = 5000
 
-// Parts divides a period that has a beginning. Faults: fault.Invalid, for more than 5,000.
-func (p Period) Parts(step string) (parts []Part, err error) {
-	if step == Time {
-		longest := []float64{15, 100, 400, 1200} // days that still take each step
+// Buckets divides a period that has a lower bound into intervals. It fails with fault.Invalid if there would be more than 5,000.
+func (p Period) Parts(interval string) (buckets []Part, err error) {
+	if interval == Time {
+		longest := []float64{15, 100, 400, 1200} // the longest period, in days, for which each interval is used
 		fitting, _ := slices.BinarySearch(longest, p.To.Sub(p.From).Hours()/24)
-		step = steps[1+fitting]
+		interval = intervals[1+fitting]
 	}
-	// So many days on from the beginning of a step lie well within the next, however the clocks change.
-	days := map[string]int{"day": 1, "week": 7, "month": 32, "quarter": 93, "year": 367}[step]
-	for from := p.From; from.Before(p.To); from = parts[len(parts)-1].To {
-		if len(parts) == partsMax {
+	// Adding this many days to the start of an interval lands safely inside the next one, despite daylight saving time.
+	days := map[string]int{"day": 1, "week": 7, "month": 32, "quarter": 93, "year": 367}[interval]
+	for from := p.From; from.Before(p.To); from = buckets[len(buckets)-1].To {
+		if len(buckets) == bucketsMax {
 			return nil, fault.New(fault.Invalid, "figure.Parts", "That would be more than 5,000 rows. Take a shorter period, or group by month.")
 		}
-		next := floor(floor(from, step).Add(time.Duration(24*days+12)*time.Hour), step)
-		parts = append(parts, Part{Period{from, slices.MinFunc([]time.Time{next, p.To}, time.Time.Compare)}, keyOfStep(from, step)})
+		next := startOfInterval(startOfInterval(from, interval).Add(time.Duration(24*days+12)*time.Hour), interval)
+		buckets = append(buckets, Part{Period{from, slices.MinFunc([]time.Time{next, p.To}, time.Time.Compare)}, bucketKey(from, interval)})
 	}
-	return parts, nil
+	return buckets, nil
 }
 
-func keyOfStep(at time.Time, step string) string {
-	switch year, week := at.ISOWeek(); step {
+func bucketKey(at time.Time, interval string) string {
+	switch year, week := at.ISOWeek(); interval {
 	case "week":
 		return fmt.Sprintf("%d-W%02d", year, week)
 	case "quarter":
 		return fmt.Sprintf("%d-Q%d", at.Year(), (at.Month()+2)/3)
 	}
-	return at.Format(map[string]string{"day": time.DateOnly, "month": "2006-01", "year": "2006"}[step])
+	return at.Format(map[string]string{"day": time.DateOnly, "month": "2006-01", "year": "2006"}[interval])
 }

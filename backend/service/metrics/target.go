@@ -8,12 +8,13 @@ import (
 )
 
 var (
-	amountWritten = regexp.MustCompile(`([-+]?\d[\d.,]*)\s*(\pL*)`)
-	timeWritten   = regexp.MustCompile(`^(ms|s|h|d|min.*|hours?|days?|std|stunden?|tage?)$`)
-	thousands     = regexp.MustCompile(`^([-+]?[1-9]\d{0,2}(?:[.,]\d{3})+)([.,]\d*)?$`)
+	amountPattern    = regexp.MustCompile(`([-+]?\d[\d.,]*)\s*(\pL*)`)
+	timeUnitPattern  = regexp.MustCompile(`^(ms|s|h|d|min.*|hours?|days?|std|stunden?|tage?)$`)
+	thousandsPattern = regexp.MustCompile(`^([-+]?[1-9]\d{0,2}(?:[.,]\d{3})+)([.,]\d*)?$`)
 )
 
-// Read gives a value as people write it: 99,5 %, 4 h 30 min, 1,200.00. A time without a unit is in the figure's own.
+// ParseValue parses a value as people write it, such as "99,5 %", "4 h 30 min" or "1,200.00". A duration without a unit is in the
+// metric's own unit.
 func (f *Figure) Read(written string) (value float64, ok bool) {
 	if f.Unit != Percent && strings.Contains(written, "%") {
 		return 0, false
@@ -22,14 +23,14 @@ func (f *Figure) Read(written string) (value float64, ok bool) {
 		Minutes:      {"": 1, "m": 1, "mi": 1, "h": 60, "ho": 60, "st": 60, "d": 1440, "da": 1440, "t": 1440, "ta": 1440},
 		Milliseconds: {"": 1, "ms": 1, "s": 1000, "se": 1000},
 	}[f.Unit]
-	found := amountWritten.FindAllStringSubmatch(strings.ToLower(written), -1)
+	found := amountPattern.FindAllStringSubmatch(strings.ToLower(written), -1)
 	for _, part := range found {
-		if grouped := thousands.FindStringSubmatch(part[1]); grouped != nil && f.Unit != Percent {
+		if grouped := thousandsPattern.FindStringSubmatch(part[1]); grouped != nil && f.Unit != Percent {
 			part[1] = strings.NewReplacer(".", "", ",", "").Replace(grouped[1]) + grouped[2]
 		}
 		number, err := strconv.ParseFloat(strings.Replace(part[1], ",", ".", 1), 64)
 		factor, known := factors[part[2][:min(len(part[2]), 2)]]
-		if err != nil || f.Timed() && !known || !f.Timed() && timeWritten.MatchString(part[2]) {
+		if err != nil || f.Timed() && !known || !f.Timed() && timeUnitPattern.MatchString(part[2]) {
 			return 0, false
 		}
 		value += number * cmp.Or(factor, 1)

@@ -9,49 +9,50 @@ import (
 	"holdfast/backend/service/sla"
 )
 
-// Turn is a step at which the work on a ticket ends, or begins again.
-type Turn struct {
+// Transition is a status change that ends the work on a ticket or reopens it.
+type Transition struct {
 	At time.Time
 	To Happening // Resolved, Cancelled or Reopened
 }
 
-// Life is what happened to a ticket, each list in order.
+// TicketHistory is the part of a ticket's history that metrics use. Each list is in chronological order.
 type Life struct {
 	Created   time.Time
-	Turns     []Turn
+	Turns     []Transition
 	HandOvers []time.Time
 	Responses []time.Time
-	Called    bool // it came by a talk that is not among the responses, because nobody knows its time
+	Called    bool // the ticket came from a conversation, which is not in Responses because its time is unknown
 	Alert     bool
 	Imported  bool
 	Clocks    []sla.Clock
 }
 
-// Ended gives how the work has ended; Reopened while it has not.
-func (l *Life) Ended() Turn {
+// LastTransition returns the latest transition. Its To is Reopened for as long as the ticket is open.
+func (l *Life) Ended() Transition {
 	if len(l.Turns) == 0 {
-		return Turn{l.Created, Reopened}
+		return Transition{l.Created, Reopened}
 	}
 	return l.Turns[len(l.Turns)-1]
 }
 
-// Turn notes a step, unless it changes nothing. None lies before the one that it follows.
+// AddTransition records a transition, unless the ticket is already open or ended as the transition would leave it. Its time is never
+// before that of the previous transition.
 func (l *Life) Turn(to Happening, at time.Time) {
 	if last := l.Ended(); (to == Reopened) != (last.To == Reopened) {
-		l.Turns = append(l.Turns, Turn{slices.MaxFunc([]time.Time{at, last.At}, time.Time.Compare), to})
+		l.Turns = append(l.Turns, Transition{slices.MaxFunc([]time.Time{at, last.At}, time.Time.Compare), to})
 	}
 }
 
-// Tell gives a fact the points of this life.
+// AddPointsTo adds the data points of this history to a fact.
 func (l *Life) Tell(f *Fact) {
 	f.Note(Created, l.Created, 0)
 	open := Point{What: Open, At: l.Created.UnixMilli(), Weight: l.Created.UnixMilli()}
-	for _, turn := range l.Turns {
-		if f.Note(turn.To, turn.At, 0); turn.To == Reopened {
-			open.At = turn.At.UnixMilli()
+	for _, transition := range l.Turns {
+		if f.Note(transition.To, transition.At, 0); transition.To == Reopened {
+			open.At = transition.At.UnixMilli()
 			continue
 		}
-		open.Value = turn.At.UnixMilli()
+		open.Value = transition.At.UnixMilli()
 		f.Add(open)
 	}
 	switch end := l.Ended(); end.To {
@@ -67,13 +68,14 @@ func (l *Life) Tell(f *Fact) {
 	if len(l.Responses) > 0 {
 		f.Note(Responded, l.Responses[0], max(l.Responses[0].Sub(l.Created).Milliseconds(), 0))
 	}
-	l.tellFirstContact(f)
-	l.tellClocks(f)
+	l.addFirstContactPoint(f)
+	l.addSLAPoints(f)
 }
 
-const reopenTime = 7 * 24 * time.Hour
+// reopenWindow is how long a ticket must stay resolved to count as resolved at first contact.
+const reopenWindow = 7 * 24 * time.Hour
 
-func (l *Life) tellFirstContact(f *Fact) {
+func (l *Life) addFirstContactPoint(f *Fact) {
 	if l.Alert || len(l.Turns) == 0 || l.Turns[0].To != Resolved || l.Ended().To == Cancelled {
 		return
 	}
@@ -82,22 +84,23 @@ func (l *Life) tellFirstContact(f *Fact) {
 		count, _ := slices.BinarySearchFunc(all, resolved.Add(time.Millisecond), time.Time.Compare)
 		return int64(count)
 	}
-	held := len(l.Turns) == 1 || l.Turns[1].At.Sub(resolved) > reopenTime
-	f.Note(FirstContact, resolved, Whether(held && until(l.HandOvers) == 0 && until(l.Responses)+Whether(l.Called) <= 1))
+	stayedResolved := len(l.Turns) == 1 || l.Turns[1].At.Sub(resolved) > reopenWindow
+	f.Note(FirstContact, resolved, Whether(stayedResolved && until(l.HandOvers) == 0 && until(l.Responses)+Whether(l.Called) <= 1))
 }
 
-func (l *Life) tellClocks(f *Fact) {
+// addSLAPoints adds the outcome of each SLA clock, and the times to response and resolution in business hours.
+func (l *Life) addSLAPoints(f *Fact) {
 	var worked []time.Duration
 	for _, c := range l.Clocks {
 		switch responded := len(l.Responses) > 0; {
 		case c.Metric == sla.FirstResponse && responded:
 			f.Note(RespondedInHours, l.Responses[0], c.Elapsed.Milliseconds())
 		case c.Metric == sla.FirstResponse && l.Imported && c.Condition == sla.Met:
-			continue // the other tool did not say when
+			continue // the source system did not record when the response was given
 		case c.Metric == sla.Resolution:
 			worked = append(worked, c.Elapsed)
 		}
-		p := Point{What: Promised, Clock: cmp.Or(c.Party, string(c.Metric))}
+		p := Point{What: SLAOutcome, Clock: cmp.Or(c.Party, string(c.Metric))}
 		switch {
 		case len(c.Breaches) > 0:
 			p.At = c.Breaches[0].At.UnixMilli()

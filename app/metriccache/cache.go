@@ -1,4 +1,5 @@
-// Package metriccache keeps the facts of all records at hand for figures. It does nothing until the first figure is asked for.
+// Package metriccache keeps the metric facts of all records in memory, and in a file for the next start. It does nothing until the
+// first metric is requested.
 package metriccache
 
 import (
@@ -16,45 +17,46 @@ import (
 	"holdfast/backend/service/metrics"
 )
 
-// Config is what a Tally is made of.
+// Config holds the dependencies of a Cache.
 type Config struct {
 	Store *store.Store
 	Desk  *desk.Desk
-	// Rules names all beside a record that its fact follows from. When that changes, all are read anew.
+	// Rules returns a version string for everything besides the record that a fact depends on. When it changes, all facts are
+	// recomputed.
 	Rules func() string
-	File  string // derived and disposable
-	Key   []byte // of an encrypted folder, or nil
+	File  string // the cache file, which can be deleted at any time
+	Key   []byte // the key of an encrypted data folder, or nil
 	Now   func() time.Time
 	Log   *slog.Logger
 }
 
-// Tally is safe for concurrent use.
+// Cache holds the facts of all records and updates them incrementally. It is safe for concurrent use.
 type Tally struct {
 	Config
 	mu sync.RWMutex
-	held
-	places   map[record.ID]int32 // nil before the first use
+	snapshot
+	indexes  map[record.ID]int32 // each record's index in Facts.Packed; nil before the first use
 	revision uint64
 	unsaved  int
 }
 
-// held are the facts, and what they are good for.
-type held struct {
-	Under    string // rules
-	Position store.Position
-	Facts    metrics.Facts
+// snapshot holds the facts, with the rules and the store position for which they are valid.
+type snapshot struct {
+	RulesVersion string
+	Position     store.Position
+	Facts        metrics.Facts
 }
 
-// saveAfter is how many records the next start may have to read again.
+// saveAfter is the number of changed records after which the file is rewritten. It bounds how many the next start has to read again.
 const saveAfter = 2000
 
-// With hands over the facts as the store has them now. They may be neither changed nor kept, and use must not call With.
+// WithFacts brings the facts up to date and calls use with them. use must not modify or retain them, and must not call WithFacts.
 func (t *Tally) With(ctx context.Context, use func(*metrics.Facts)) error {
 	rules := t.Rules()
 	t.mu.RLock()
-	if t.places == nil || t.revision != t.Store.Revision() || t.Under != rules {
+	if t.indexes == nil || t.revision != t.Store.Revision() || t.RulesVersion != rules {
 		t.mu.RUnlock()
-		// A screen that is left must not throw away seconds of work.
+		// A user who leaves the screen must not cancel seconds of work.
 		if err := t.catchUp(context.WithoutCancel(ctx), rules); err != nil {
 			return err
 		}
@@ -69,14 +71,14 @@ func (t *Tally) catchUp(ctx context.Context, rules string) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	position, revision := t.Store.Position()
-	if t.places == nil {
+	if t.indexes == nil {
 		t.load()
-	} else if rules == t.Under && revision == t.revision {
+	} else if rules == t.RulesVersion && revision == t.revision {
 		return nil
 	}
-	changed, told, err := t.changed(ctx, rules)
-	if err == nil && !told {
-		t.begin(held{})
+	changed, incremental, err := t.changedRecords(ctx, rules)
+	if err == nil && !incremental {
+		t.reset(snapshot{})
 		err = t.readAll(ctx)
 	}
 	for i := 0; i < len(changed) && err == nil; i++ {
@@ -85,37 +87,37 @@ func (t *Tally) catchUp(ctx context.Context, rules string) error {
 		t.put(fact)
 	}
 	if err != nil {
-		t.Under = ""
+		t.RulesVersion = ""
 		return err
 	}
-	t.Under, t.Position, t.revision = rules, position, revision
+	t.RulesVersion, t.Position, t.revision = rules, position, revision
 	if t.unsaved >= saveAfter {
 		if err := t.save(); err != nil {
 			t.Log.Warn("the figures are reckoned anew after the next start", "error", err)
 		}
 		t.unsaved = 0
-		if !told {
-			go debug.FreeOSMemory() // reading all records leaves as much again behind
+		if !incremental {
+			go debug.FreeOSMemory() // reading all records leaves about as much garbage as the facts take
 		}
 	}
 	return nil
 }
 
-// changed is false where everything may have.
-func (t *Tally) changed(ctx context.Context, rules string) ([]record.ID, bool, error) {
-	if rules != t.Under {
+// changedRecords returns the records that changed since the snapshot. It returns false if all records have to be read.
+func (t *Tally) changedRecords(ctx context.Context, rules string) ([]record.ID, bool, error) {
+	if rules != t.RulesVersion {
 		return nil, false, nil
 	}
 	return t.Store.Since(ctx, t.Position, uint64(len(t.Facts.Packed)+saveAfter))
 }
 
-// begin starts over from something that has no facts yet.
-func (t *Tally) begin(from held) {
-	t.held, t.places = from, make(map[record.ID]int32, cap(from.Facts.Packed))
+// reset restarts from a snapshot that has no facts yet.
+func (t *Tally) reset(from snapshot) {
+	t.snapshot, t.indexes = from, make(map[record.ID]int32, cap(from.Facts.Packed))
 }
 
 func (t *Tally) put(f metrics.Fact) {
-	at, known := t.places[f.ID]
+	at, known := t.indexes[f.ID]
 	if !known && len(f.Points) == 0 {
 		return
 	}
@@ -128,9 +130,10 @@ func (t *Tally) put(f metrics.Fact) {
 }
 
 func (t *Tally) add(f metrics.Packed) {
-	t.places[f.ID], t.Facts.Packed = int32(len(t.Facts.Packed)), append(t.Facts.Packed, f)
+	t.indexes[f.ID], t.Facts.Packed = int32(len(t.Facts.Packed)), append(t.Facts.Packed, f)
 }
 
+// readAll computes the facts of all records in parallel.
 func (t *Tally) readAll(ctx context.Context) error {
 	var readers sync.WaitGroup
 	var putting sync.Mutex
@@ -157,7 +160,7 @@ func (t *Tally) readAll(ctx context.Context) error {
 	return cmp.Or(err, failed)
 }
 
-// Read gives the fact of one record as a desk sees it.
+// ReadFact computes the fact of one record. A record that does not exist has a fact without points.
 func Read(ctx context.Context, from *store.Store, at *desk.Desk, id record.ID, now time.Time) (metrics.Fact, error) {
 	state, err := from.View(id)
 	if err != nil || state == nil {

@@ -19,11 +19,11 @@ import (
 )
 
 const (
-	directoryTime = time.Hour
-	leaversShare  = 10 // more than one in so many people leaving at once is more likely a wrong filter
+	directorySyncInterval = time.Hour
+	leaversDivisor        = 10 // if more than one in this many people leave at once, the filter is probably wrong
 )
 
-// OpenDirectory signs in to one with its own account.
+// OpenDirectory connects to a directory with its service account.
 func (c *Connector) OpenDirectory(ctx context.Context, directory *record.State) (*remote.Directory, error) {
 	password, err := c.Secret(directory)
 	if err != nil {
@@ -32,42 +32,44 @@ func (c *Connector) OpenDirectory(ctx context.Context, directory *record.State) 
 	return remote.OpenDirectory(ctx, directory, password)
 }
 
-func (j *job) readDirectory(ctx context.Context) error {
+func (j *job) runDirectorySync(ctx context.Context) error {
 	for ctx.Err() == nil {
-		if err := j.takePeople(ctx); err != nil {
+		if err := j.syncPeople(ctx); err != nil {
 			return err
 		}
-		pause(ctx, directoryTime)
+		sleep(ctx, directorySyncInterval)
 	}
 	return ctx.Err()
 }
 
-func (j *job) takePeople(ctx context.Context) error {
-	directory, err := j.OpenDirectory(ctx, j.of)
+// syncPeople compares the directory with the person records. It applies the differences unless the connection is in preview mode or too
+// many people would leave.
+func (j *job) syncPeople(ctx context.Context) error {
+	directory, err := j.OpenDirectory(ctx, j.connection)
 	if err != nil {
 		return err
 	}
 	defer directory.Close()
 	entries, err := directory.People(j.Services.Now())
-	shelf := j.desk.Shelf()
-	here := shelf.All(identity.Person, nil)
-	if err := cmp.Or(err, shelf.Err()); err != nil {
+	records := j.desk.Shelf()
+	existing := records.All(identity.Person, nil)
+	if err := cmp.Or(err, records.Err()); err != nil {
 		return err
 	}
 	for _, entry := range entries {
-		entry.Texts[identity.FieldSite] = shelf.SiteCalled(entry.Texts[identity.FieldSite])
+		entry.Texts[identity.FieldSite] = records.SiteCalled(entry.Texts[identity.FieldSite])
 	}
-	run, updates, working := people.Compare(j.of.ID, entries, here)
-	if !j.of.Shown(connection.FieldApplies).AsFlag() {
-		return j.works(ctx, run)
+	run, updates, working := people.Compare(j.connection.ID, entries, existing)
+	if !j.connection.Shown(connection.FieldApplies).AsFlag() {
+		return j.reportSuccess(ctx, run)
 	}
-	if run.Leavers.Count > max(working/leaversShare, 1, int(j.of.Integer(connection.FieldLeavers))) {
+	if run.Leavers.Count > max(working/leaversDivisor, 1, int(j.connection.Integer(connection.FieldLeavers))) {
 		const tooMany = "More than a tenth would leave at once, so nothing was taken over. If that is right, raise the leavers allowed."
-		return j.note(ctx, map[string]record.Value{
+		return j.updateProgress(ctx, map[string]record.Value{
 			connection.FieldTrouble: record.Text(tooMany), connection.FieldAnswer: nil, connection.FieldPosition: connection.Position(run),
 		})
 	}
-	updates, spared, err := j.sparingLastAdministrator(updates)
+	updates, spared, err := j.withoutLastAdministrator(updates)
 	if err != nil {
 		return err
 	}
@@ -76,22 +78,22 @@ func (j *job) takePeople(ctx context.Context) error {
 		for _, one := range batch {
 			all = append(all, desk.Creation{ID: one.ID, Kind: identity.Person, Action: desk.ActionDirectory, Fields: one.Fields})
 		}
-		if err := j.keep(ctx, all...); err != nil {
+		if err := j.upsert(ctx, all...); err != nil {
 			return err
 		}
 	}
 	run.Applied = true
 	if spared {
 		const stays = "The last active administrator has left the directory but stays active. Make another person an administrator."
-		return j.note(ctx, map[string]record.Value{
+		return j.updateProgress(ctx, map[string]record.Value{
 			connection.FieldTrouble: record.Text(stays), connection.FieldAnswer: nil, connection.FieldPosition: connection.Position(run),
 		})
 	}
-	return j.works(ctx, run)
+	return j.reportSuccess(ctx, run)
 }
 
-// sparingLastAdministrator leaves out the one deactivation that the leader would refuse again in every run.
-func (j *job) sparingLastAdministrator(updates []people.Update) (rest []people.Update, spared bool, err error) {
+// withoutLastAdministrator removes the deactivation of the last administrator, which the leader would refuse again in every run.
+func (j *job) withoutLastAdministrator(updates []people.Update) (rest []people.Update, spared bool, err error) {
 	for i, update := range updates {
 		if !update.Fields[identity.FieldActive].Equal(record.Flag(false)) {
 			continue
@@ -103,16 +105,16 @@ func (j *job) sparingLastAdministrator(updates []people.Update) (rest []people.U
 	return updates, false, nil
 }
 
-// leaverTemplate is the key of the template for requests that is the checklist.
+// leaverTemplate is the key of the request template for the offboarding checklist.
 const leaverTemplate = "leaver"
 
-// leavers begins checklists whenever people have changed.
-type leavers struct {
+// offboarding creates the checklists for leavers whenever person records have changed.
+type offboarding struct {
 	*Connector
 	seen query.Edition
 }
 
-func (l *leavers) look(ctx context.Context) error {
+func (l *offboarding) createChecklists(ctx context.Context) error {
 	now := l.peopleRevision()
 	if now == l.seen {
 		return nil
@@ -127,5 +129,5 @@ func (l *leavers) look(ctx context.Context) error {
 		return err
 	}
 	l.seen = now
-	return l.agree(ctx, drafts...)
+	return l.commit(ctx, drafts...)
 }

@@ -30,24 +30,24 @@ const missingFileWarning = time.Hour
 const missingFile = "A file of this reply has not reached the node yet. The mail goes out as soon as it has."
 
 // filesFor returns the files that go out with a notice. Only replies have any, and agents open them in Holdfast.
-func (p *postman) filesFor(shelf *desk.Shelf, n *notification.Notice, to *record.State) []attachment.File {
-	source := shelf.One(n.Source)
+func (p *mailSender) filesFor(records *desk.Shelf, n *notification.Notice, to *record.State) []attachment.File {
+	source := records.One(n.Source)
 	if n.Occasion != notification.Answer && (n.Occasion != notification.Reply || ticket.Is(source.Kind) && p.desk.IsAgent(to.ID)) {
 		return nil
 	}
 	return entryfile.Of(source).Files(n.Item)
 }
 
-// withFilesPresent returns the tellings whose files are all on this node. The others wait without using up their retries, because
-// the author's laptop may be offline for days.
-func (p *postman) withFilesPresent(ctx context.Context, shelf *desk.Shelf, tellings []telling) (ready []telling, err error) {
-	for _, one := range tellings {
+// withFilesPresent returns the notices whose files are all on this node. The others wait without using up their retries, because the
+// author's laptop may be offline for days.
+func (p *mailSender) withFilesPresent(ctx context.Context, records *desk.Shelf, notices []pendingNotice) (ready []pendingNotice, err error) {
+	for _, one := range notices {
 		missing := slices.DeleteFunc(slices.Clone(one.files), func(f attachment.File) bool {
 			return p.Services.Files.Standing(f.Blob).State == api.FileHere
 		})
 		if len(missing) == 0 {
 			ready = append(ready, one)
-		} else if err := p.awaitFiles(ctx, shelf, &one, missing); err != nil {
+		} else if err := p.awaitFiles(ctx, records, &one, missing); err != nil {
 			return nil, err
 		}
 	}
@@ -55,7 +55,7 @@ func (p *postman) withFilesPresent(ctx context.Context, shelf *desk.Shelf, telli
 }
 
 // awaitFiles requests missing files, notes the reason for the delay on the delivery, and eventually warns the assignee.
-func (p *postman) awaitFiles(ctx context.Context, shelf *desk.Shelf, one *telling, missing []attachment.File) error {
+func (p *mailSender) awaitFiles(ctx context.Context, records *desk.Shelf, one *pendingNotice, missing []attachment.File) error {
 	for _, f := range missing {
 		if p.Services.Files.Standing(f.Blob).State == api.FileElsewhere {
 			if err := p.Services.Files.Fetch(f.Blob); err != nil {
@@ -64,14 +64,14 @@ func (p *postman) awaitFiles(ctx context.Context, shelf *desk.Shelf, one *tellin
 		}
 	}
 	waited := p.Services.Now().Sub(one.delivery.Created.At.Time())
-	if waited >= gatherTime && one.delivery.Text(connection.FieldAnswer) != missingFile {
-		return p.keep(ctx, desk.Creation{ID: one.delivery.ID, Fields: map[string]record.Value{connection.FieldAnswer: record.Text(missingFile)}})
+	if waited >= batchDelay && one.delivery.Text(connection.FieldAnswer) != missingFile {
+		return p.upsert(ctx, desk.Creation{ID: one.delivery.ID, Fields: map[string]record.Value{connection.FieldAnswer: record.Text(missingFile)}})
 	}
-	source, warning := shelf.One(one.Source), uuid.NewSHA1(one.Item, []byte("missing file"))
+	source, warning := records.One(one.Source), uuid.NewSHA1(one.Item, []byte("missing file"))
 	if waited < missingFileWarning || integrationservice.HasNote(p.desk.Shelf().One(source.ID), warning) {
 		return nil
 	}
-	return p.agree(ctx, integrationservice.Warning(source, warning, integrationservice.FileDelay(p.of, missing[0].Name)))
+	return p.commit(ctx, integrationservice.Warning(source, warning, integrationservice.FileDelay(p.connection, missing[0].Name)))
 }
 
 // split divides an envelope so that the files of replies that were written in one go do not exceed the limit together. It also
@@ -80,7 +80,7 @@ func (e envelope) split() (parts []envelope) {
 	var size int64
 	for _, one := range e {
 		more := entryfile.Size(one.files)
-		mixes := len(parts) > 0 && one.Occasion == notification.Reply && slices.ContainsFunc(parts[len(parts)-1], func(other telling) bool {
+		mixes := len(parts) > 0 && one.Occasion == notification.Reply && slices.ContainsFunc(parts[len(parts)-1], func(other pendingNotice) bool {
 			return other.Occasion == notification.Reply && other.about == one.about && !slices.Equal(other.Audience, one.Audience)
 		})
 		if size += more; len(parts) == 0 || size > entryfile.BytesMax || mixes {
@@ -91,8 +91,8 @@ func (e envelope) split() (parts []envelope) {
 	return parts
 }
 
-// enclose adds the files of an envelope to its letter. Pictures that the text shows are embedded.
-func (p *postman) enclose(letter *mail.Letter, e envelope) error {
+// attachFiles adds the files of an envelope to its mail. Pictures that the text shows are embedded.
+func (p *mailSender) attachFiles(letter *mail.Letter, e envelope) error {
 	enclosed := map[record.ID]bool{}
 	for _, one := range e {
 		if entryfile.Size(one.files) > entryfile.BytesMax {
@@ -103,7 +103,7 @@ func (p *postman) enclose(letter *mail.Letter, e envelope) error {
 				continue
 			}
 			enclosed[file.ID] = true
-			content, err := p.contentOf(file)
+			content, err := p.readFile(file)
 			if err != nil {
 				return &remote.Refusal{Answer: fault.SentenceOf(err)}
 			}
@@ -118,7 +118,7 @@ func (p *postman) enclose(letter *mail.Letter, e envelope) error {
 	return nil
 }
 
-func (p *postman) contentOf(file attachment.File) ([]byte, error) {
+func (p *mailSender) readFile(file attachment.File) ([]byte, error) {
 	content, err := p.Services.Files.Open(file.Blob)
 	if err != nil {
 		return nil, err

@@ -1,0 +1,149 @@
+package connector
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/google/uuid"
+
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/format/mail"
+	"holdfast/backend/format/markdown"
+	"holdfast/backend/itsm/integration/connection"
+	"holdfast/backend/itsm/people/notification"
+	"holdfast/backend/itsm/people/peopleconfig"
+	"holdfast/backend/itsm/ticket"
+	ticketservice "holdfast/backend/itsm/ticket/service"
+)
+
+const referencesMax = 10
+
+func (c *Connector) newMail(mailbox *record.State, to mail.Address, subject, text string) *mail.Letter {
+	return &mail.Letter{
+		From: mail.Address{Name: mailbox.Text(trait.FieldTitle), Email: mailbox.Text(identity.FieldEmail)}, To: to, Subject: subject, Date: c.Services.Now(),
+		Text: markdown.Unescape(text), HTML: c.Services.Markdown.HTML(text), Submitted: mail.Generated,
+	}
+}
+
+// SendNow sends a mail directly from this node, without a delivery record. It is for mail that expires quickly and must not be stored.
+// With an empty address it only connects, and fails as a real attempt would.
+func (c *Connector) SendNow(ctx context.Context, mailbox *record.State, to, subject, text string) error {
+	account, err := c.account(mailbox)
+	if err != nil {
+		return err
+	}
+	sender, err := account.OpenSender(ctx)
+	if err != nil {
+		return err
+	}
+	defer sender.Close()
+	if to == "" {
+		return nil
+	}
+	letter := c.newMail(mailbox, mail.Address{Email: to}, subject, text)
+	letter.ID = mail.IDOf("", uuid.New(), letter.From.Email)
+	return sender.Send(letter)
+}
+
+// subject returns "[number] title" for a record, or only the title if it has no number.
+func (p *mailSender) subject(about *record.State) string {
+	kind, _ := p.desk.Kinds().Kind(about.Kind)
+	return strings.TrimPrefix("["+about.Text(trait.FieldNumber)+"] ", "[] ") + about.Text(cmp.Or(kind, &record.Kind{}).Title)
+}
+
+// renderTemplate fills in the mail template for an occasion, in the recipient's language or else the mailbox's.
+func (p *mailSender) renderTemplate(one *pendingNotice, occasion, text string) string {
+	return peopleconfig.Wording(p.Services.Config.Words().Configuration()).Say(cmp.Or(one.to.Text(identity.FieldLanguage), p.connection.Text(identity.FieldLanguage)), occasion, notification.Facts{
+		Name: one.to.Text(identity.FieldTitle), Number: cmp.Or(one.about.Text(trait.FieldNumber), p.subject(one.about)), Title: one.about.Text(trait.FieldTitle),
+		By: cmp.Or(p.desk.NameOf(one.Author), p.connection.Text(trait.FieldTitle)), Text: text,
+	})
+}
+
+// compose builds the mail for an envelope, and never returns a nil mail. The error is a *remote.Rejection if its files are too large or
+// cannot be read.
+func (p *mailSender) compose(records *desk.Shelf, e envelope) (*mail.Letter, error) {
+	first, abouts := &e[0], map[*record.State]bool{}
+	to := mail.Address{Name: first.to.Text(identity.FieldTitle), Email: identity.Address(first.to)}
+	var parts, headed []string
+	for _, one := range e {
+		abouts[one.about] = true
+		parts = append(parts, p.renderTemplate(&one, one.Template(), one.Text))
+		headed = append(headed, "**"+p.subject(one.about)+"**", parts[len(parts)-1])
+	}
+	if len(abouts) > 1 {
+		digest := p.newMail(p.connection, to, p.renderTemplate(first, notification.Digest, strconv.Itoa(len(abouts))), strings.Join(headed, "\n\n"))
+		// a reply to a digest belongs to none of its records
+		digest.ID = mail.IDOf("", uuid.NewSHA1(first.delivery.ID, nil), digest.From.Email)
+		return digest, nil
+	}
+	letter := p.newMail(p.connection, to, p.subject(first.about), strings.Join(append(slices.Compact(parts), p.footer(records, e)), "\n\n"))
+	letter.ID = mail.IDOf(first.about.Text(trait.FieldNumber), e.primaryNotice().delivery.ID, letter.From.Email)
+	letter.References, letter.Submitted = threadReferences(records, first.about, letter.From.Email), e.autoSubmitted()
+	if len(letter.References) > 1 {
+		letter.Subject = "Re: " + letter.Subject
+	}
+	return letter, p.attachFiles(letter, e)
+}
+
+// primaryNotice returns the notice whose delivery id goes into the Message-ID. That decides what a reply becomes: a work note if any
+// notice is internal, a rating after a survey.
+func (e envelope) primaryNotice() *pendingNotice {
+	decides := func(one pendingNotice) bool {
+		return one.Occasion == notification.Survey || one.Occasion != notification.Reply && !notification.ForCaller(one.Occasion)
+	}
+	return &e[max(slices.IndexFunc(e, decides), 0)]
+}
+
+// autoSubmitted returns the Auto-Submitted header for the mail. It is empty if the mail contains a person's answer.
+func (e envelope) autoSubmitted() string {
+	submitted := mail.AutoReplied
+	for _, one := range e {
+		switch isMessage := one.Occasion == notification.Answer || one.Occasion == notification.Reply; {
+		case one.Occasion == notification.Answer && one.Author != (record.ID{}):
+			return ""
+		case one.Occasion != notification.Receipt && (!isMessage || one.Author != (record.ID{}) || !ticket.Is(one.about.Kind)):
+			submitted = mail.Generated
+		}
+	}
+	return submitted
+}
+
+func (p *mailSender) footer(records *desk.Shelf, e envelope) string {
+	first := e.primaryNotice()
+	var lines []string
+	unanswered := []string{notification.Approval, notification.Survey, notification.CallOut} // these contain their own instructions
+	if ticket.Is(first.about.Kind) && slices.Contains(connection.Jobs(p.connection), connection.In) && !slices.Contains(unanswered, first.Occasion) {
+		lines = append(lines, p.renderTemplate(first, notification.Footer, ""))
+	}
+	shown := first.Occasion == notification.Approval || ticket.Is(first.about.Kind) && ticketservice.TakesPart(first.about, first.to.ID)
+	if portal := Portal(records); shown && portal != nil && connection.PortalAddress(portal) != "" {
+		lines = append(lines, p.renderTemplate(first, notification.Link, "<"+connection.PortalAddress(portal)+"records/"+first.about.ID.String()+">"))
+	}
+	return strings.Join(lines, "\n")
+}
+
+// ActivePortal returns the record of the portal that is being served, or nil.
+func Portal(records *desk.Shelf) *record.State {
+	return cmp.Or(slices.DeleteFunc(records.All(connection.KindPortal, nil), func(one *record.State) bool { return !connection.Runs(one) })...)
+}
+
+// threadReferences returns an id that all mails about a record share, followed by the ids of the latest incoming mails. It leaves out
+// the mails of people who joined through a merge, because a Message-ID often reveals its sender.
+func threadReferences(records *desk.Shelf, about *record.State, from string) (ids []string) {
+	private := map[record.EditID]bool{}
+	for _, reply := range about.Fields[trait.FieldReplies].Items {
+		private[reply.Edit] = ticketservice.JoinedByMerge(records, about, reply.Author) || !ticket.Admits(ticket.AudienceOf(about.ID, reply), about.ID)
+	}
+	for _, one := range records.Naming(connection.KindMail, connection.FieldAbout, about.ID) {
+		if one.Text(connection.FieldOutcome) != connection.Noted && !private[one.Created.Edit] && one.Text(connection.FieldMessageID) != "" {
+			ids = append(ids, one.Text(connection.FieldMessageID))
+		}
+	}
+	return append([]string{mail.IDOf(about.Text(trait.FieldNumber), uuid.NewSHA1(about.ID, nil), from)}, ids[max(len(ids)-referencesMax, 0):]...)
+}

@@ -1,0 +1,214 @@
+package connector
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"holdfast/app/remote"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/format/mail"
+	"holdfast/backend/itsm/integration/connection"
+	integrationservice "holdfast/backend/itsm/integration/service"
+	"holdfast/backend/itsm/people/notification"
+	peopleservice "holdfast/backend/itsm/people/service"
+	"holdfast/backend/itsm/reporting"
+)
+
+const (
+	// batchDelay combines edits made in quick succession into one mail, and leaves time to undo a reply.
+	batchDelay = 10 * time.Second
+	// agentMailInterval is the minimum time between two mails to an agent about one record.
+	agentMailInterval = 5 * time.Minute
+	// digestRecordsMin is the number of records from which an agent gets one digest instead of separate mails.
+	digestRecordsMin = 4
+	// No address gets more than autoRepliesMax automatic replies within autoReplyWindow, which breaks mail loops.
+	autoRepliesMax  = 10
+	autoReplyWindow = 3 * time.Hour
+)
+
+// mailSender sends the waiting deliveries of one mailbox.
+type mailSender struct {
+	*job
+	lastMail    map[[2]record.ID]time.Time // by person and record
+	autoReplies map[record.ID][]time.Time  // the times of recent automatic replies, by person
+}
+
+func newMailSender(j *job) *mailSender {
+	return &mailSender{job: j, lastMail: map[[2]record.ID]time.Time{}, autoReplies: map[record.ID][]time.Time{}}
+}
+
+// pendingNotice is a delivery together with the notice that it carries.
+type pendingNotice struct {
+	notification.Notice
+	delivery, about, to *record.State
+	files               []attachment.File
+}
+
+// envelope holds the notices that go into one mail.
+type envelope []pendingNotice
+
+func (e envelope) deliveries() (all []*record.State) {
+	for _, one := range e {
+		all = append(all, one.delivery)
+	}
+	return all
+}
+
+func (p *mailSender) run(ctx context.Context) error {
+	account, err := p.account(p.connection)
+	if err != nil {
+		return err
+	}
+	for ctx.Err() == nil {
+		records := p.desk.AgreedShelf()
+		pending, obsolete := p.resolveDeliveries(records)
+		if records.Err() != nil {
+			return records.Err()
+		}
+		if err := p.recordAttempt(ctx, obsolete, connection.Dropped, nil, time.Time{}); err != nil {
+			return err
+		}
+		if pending, err = p.withFilesPresent(ctx, records, pending); err != nil {
+			return err
+		}
+		// the first round always connects, so that a wrong setting shows before any mail is waiting
+		if envelopes := p.dueEnvelopes(pending); len(envelopes) > 0 || !p.succeeded {
+			if err := p.sendAll(ctx, account, records, envelopes); err != nil {
+				return err
+			}
+		}
+		sleep(ctx, p.PollInterval)
+	}
+	return ctx.Err()
+}
+
+// resolveDeliveries finds the notice for each due delivery, and the deliveries that are obsolete. Notices are computed at sending time,
+// so that nothing goes out that has been undone.
+func (p *mailSender) resolveDeliveries(records *desk.Shelf) (pending []pendingNotice, obsolete []*record.State) {
+	own, notices := ownAddresses(records), map[*record.State][]notification.Notice{}
+	for _, delivery := range p.dueDeliveries(records) {
+		about, to := records.One(delivery.Ref(connection.FieldAbout)), records.One(delivery.Ref(connection.FieldRecipient))
+		if about == nil || to == nil {
+			continue // not committed yet
+		}
+		if notices[about] == nil {
+			notices[about] = peopleservice.Notices(records, about)
+		}
+		at := slices.IndexFunc(notices[about], func(n notification.Notice) bool {
+			return n.Person == to.ID && n.Key() == delivery.Text(connection.FieldTells)
+		})
+		if address := strings.ToLower(identity.Address(to)); at < 0 || address == "" || slices.Contains(own, address) {
+			obsolete = append(obsolete, delivery)
+		} else if !notification.WishesOf(to).Holds(notices[about][at].Occasion, p.Services.Now()) {
+			pending = append(pending, pendingNotice{notices[about][at], delivery, about, to, p.filesFor(records, &notices[about][at], to)})
+		}
+	}
+	return pending, obsolete
+}
+
+// dueEnvelopes groups notices into the mails that are due, oldest first: one for each person and record, or a digest if an agent has
+// many.
+func (p *mailSender) dueEnvelopes(pending []pendingNotice) (due []envelope) {
+	now := p.Services.Now()
+	maps.DeleteFunc(p.lastMail, func(_ [2]record.ID, at time.Time) bool { return now.Sub(at) >= agentMailInterval })
+	envelopes, routine := map[[2]record.ID]envelope{}, map[record.ID][]envelope{}
+	for _, one := range pending {
+		key := [2]record.ID{one.to.ID, one.about.ID}
+		envelopes[key] = append(envelopes[key], one)
+	}
+	for key, e := range envelopes {
+		slices.SortStableFunc(e, compareByTime)
+		switch {
+		case slices.ContainsFunc(e, func(one pendingNotice) bool { return one.Occasion == notification.CallOut }):
+			due = append(due, e)
+		case now.Sub(e[0].At.Time()).Abs() < batchDelay:
+		case slices.ContainsFunc(e, func(one pendingNotice) bool { return notification.ForCaller(one.Occasion) }), !p.desk.IsAgent(key[0]), e[0].about.Kind == reporting.KindReport:
+			due = append(due, e)
+		case p.lastMail[key].IsZero():
+			routine[key[0]] = append(routine[key[0]], e)
+		}
+	}
+	for _, several := range routine {
+		if len(several) >= digestRecordsMin {
+			several = []envelope{slices.SortedFunc(slices.Values(slices.Concat(several...)), compareByTime)}
+		}
+		due = append(due, several...)
+	}
+	slices.SortFunc(due, func(a, b envelope) int { return compareByTime(a[0], b[0]) })
+	return due
+}
+
+func compareByTime(a, b pendingNotice) int {
+	return cmp.Or(cmp.Compare(a.At, b.At), bytes.Compare(a.delivery.ID[:], b.delivery.ID[:]))
+}
+
+func (p *mailSender) sendAll(ctx context.Context, account *remote.Account, records *desk.Shelf, envelopes []envelope) error {
+	graceCtx, end := withShutdownGrace(ctx)
+	defer end()
+	sender, err := account.OpenSender(graceCtx)
+	if err != nil {
+		return err
+	}
+	defer sender.Close()
+	for _, e := range envelopes {
+		for _, part := range e.split() {
+			if err := p.sendEnvelope(ctx, sender, records, part); err != nil {
+				return err
+			}
+		}
+	}
+	return p.reportSuccess(ctx, nil)
+}
+
+// sendEnvelope sends one mail and records the result on its deliveries. Automatic replies above the limit are dropped.
+func (p *mailSender) sendEnvelope(ctx context.Context, sender *remote.Sender, records *desk.Shelf, e envelope) error {
+	now, to := p.Services.Now(), e[0].to.ID
+	p.autoReplies[to] = slices.DeleteFunc(p.autoReplies[to], func(at time.Time) bool { return now.Sub(at) >= autoReplyWindow })
+	letter, err := p.compose(records, e)
+	if letter.Submitted == mail.AutoReplied && len(p.autoReplies[to]) >= autoRepliesMax {
+		return p.recordAttempt(ctx, e.deliveries(), connection.Dropped, nil, time.Time{})
+	}
+	if err == nil {
+		err = sender.Send(letter)
+	}
+	if rejection, is := errors.AsType[*remote.Refusal](err); is {
+		return p.handleRejection(ctx, records, e, rejection)
+	}
+	if err != nil {
+		return err
+	}
+	if letter.Submitted == mail.AutoReplied {
+		p.autoReplies[to] = append(p.autoReplies[to], now)
+	}
+	for _, one := range e {
+		p.lastMail[[2]record.ID{to, one.about.ID}] = now
+	}
+	return p.recordAttempt(ctx, e.deliveries(), connection.Sent, nil, time.Time{})
+}
+
+// handleRejection schedules a retry, or treats a permanent rejection as a bounce.
+func (p *mailSender) handleRejection(ctx context.Context, records *desk.Shelf, e envelope, rejection *remote.Refusal) error {
+	if failed, err := p.scheduleRetry(ctx, e.deliveries(), rejection); err != nil || !failed {
+		return err
+	}
+	first := e[0]
+	bounce := mail.Bounce{Email: strings.ToLower(identity.Address(first.to)), Status: rejection.Status, Diagnosis: p.sanitiseResponse(rejection).AsText()}
+	if bounce.Lasting() {
+		if err := p.upsert(ctx, desk.Creation{ID: first.to.ID, Fields: map[string]record.Value{identity.FieldBounced: record.Text(bounce.Email)}}); err != nil {
+			return err
+		}
+	}
+	if !notification.ForCaller(first.Occasion) { // a warning that cannot be mailed would cause another warning
+		return nil
+	}
+	return p.commit(ctx, integrationservice.Warning(records.One(first.Source), first.delivery.ID, integrationservice.Undelivered(p.connection, bounce)))
+}

@@ -1,0 +1,107 @@
+package metrics
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"time"
+)
+
+// The statistics of durations.
+const (
+	Median = "median"
+	Mean   = "mean"
+	Ninety = "p90" // by the nearest-rank method
+)
+
+// responsesMin is the number of responses below which a survey metric only reports their count.
+const responsesMin = 5
+
+// Result is the computed value of a metric.
+type Result struct {
+	Value      *float64           // in the metric's unit, money in whole currency units; nil if there is too little data
+	Count      int                // the number of points
+	Statistics map[string]float64 // the statistics of durations, or the mean rating
+	Spread     []int              // for surveys: how often each rating was given, lowest first
+}
+
+// aggregate accumulates the points of one row or of the total.
+type aggregate struct {
+	count       int
+	sum, weight int64
+	values      []int64
+}
+
+func (t *aggregate) add(p *Point, keepValues bool) {
+	t.count++
+	t.sum, t.weight = t.sum+p.Value, t.weight+p.Weight
+	if keepValues {
+		t.values = append(t.values, p.Value)
+	}
+}
+
+func roundTo(value float64, decimals int) float64 {
+	return math.Round(value*math.Pow10(decimals)) / math.Pow10(decimals)
+}
+
+// percentage returns part as a rounded percentage of whole. It never rounds up to 100.
+func percentage(part, whole int64, decimals int) *float64 {
+	percent := roundTo(100*float64(part)/float64(whole), decimals)
+	if part < whole {
+		percent = min(percent, roundTo(100-math.Pow10(-decimals), decimals))
+	}
+	return &percent
+}
+
+func (t *aggregate) result(q *Question, unit string) Result {
+	r := Result{Count: t.count}
+	switch {
+	case unit == Count:
+		r.Value = new(float64(t.count))
+	case unit == Money:
+		r.Value = new(float64(t.sum) / 100)
+	case t.count == 0:
+	case q.Timed():
+		r.Statistics = t.durationStatistics(unit)
+		r.Value = new(r.Statistics[cmp.Or(q.Statistic, Median)])
+	case q.Of == Rated || q.Of == Recommended:
+		t.addSurveyResult(q.Of, &r)
+	case q.Of == Up:
+		r.Value = percentage(t.sum, t.weight, 3)
+	default:
+		r.Value = percentage(t.sum, int64(t.count), 1)
+	}
+	return r
+}
+
+func (t *aggregate) durationStatistics(unit string) map[string]float64 {
+	slices.Sort(t.values)
+	n, per := t.count, 1.0
+	if unit == Minutes {
+		per = float64(time.Minute.Milliseconds())
+	}
+	return map[string]float64{
+		Median: roundTo(float64(t.values[(n-1)/2]+t.values[n/2])/2/per, 2),
+		Mean:   roundTo(float64(t.sum)/float64(n)/per, 2),
+		Ninety: roundTo(float64(t.values[(9*n+9)/10-1])/per, 2),
+	}
+}
+
+// addSurveyResult fills in the CSAT or NPS value, the mean and the distribution, provided there are enough responses.
+func (t *aggregate) addSurveyResult(of Happening, r *Result) {
+	if t.count < responsesMin {
+		return
+	}
+	var counts [11]int
+	for _, rating := range t.values {
+		counts[rating]++
+	}
+	r.Statistics = map[string]float64{Mean: roundTo(float64(t.sum)/float64(t.count), 2)}
+	if of == Rated {
+		r.Spread, r.Value = counts[1:6], percentage(int64(counts[4]+counts[5]), int64(t.count), 1)
+		return
+	}
+	promoters := counts[9] + counts[10]
+	detractors := t.count - promoters - counts[7] - counts[8]
+	r.Spread, r.Value = counts[:], new(math.Round(100*float64(promoters-detractors)/float64(t.count)))
+}

@@ -1,0 +1,246 @@
+package metrics
+
+import (
+	"bytes"
+	"cmp"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"holdfast/backend/engine/record"
+)
+
+// Filter selects the data whose value in a dimension is one of Keys.
+type Filter struct {
+	Dimension Dimension
+	Keys      []string
+}
+
+// Query describes how to compute a metric: over which period, with which filters and with which grouping.
+type Question struct {
+	*Figure
+	Period
+	Now       time.Time // later events have not happened yet
+	By        *Dimension
+	Parts     []Part // groups by time; used instead of By
+	Where     []Filter
+	Statistic string // for durations: Mean or P90; the default is the median
+	// Customers maps each requester to their customer. It is only needed to group or filter by customer.
+	Customers map[string]string
+}
+
+// Row is the result for one group.
+type Row struct {
+	Key string
+	Result
+}
+
+var ageBands = []string{"0-7", "8-30", "31-90", "over 90"}
+
+// scanner iterates over the points that match a query.
+type scanner struct {
+	*Question
+	facts         *Facts
+	from, to      int64
+	bucketEnds    []int64  // the end of each time bucket
+	ageBandStarts [3]int64 // the earliest creation time in each of the first three age bands
+	// Fact filters are applied first, so that only the points of matching facts are decoded.
+	factFilters, pointFilters []Filter
+}
+
+func (q *Question) newScanner(facts *Facts) *scanner {
+	w := &scanner{Question: q, facts: facts, from: q.From.UnixMilli(), to: min(q.To.UnixMilli(), q.Now.UnixMilli()+1)}
+	if q.Ahead() {
+		w.from, w.to = q.Now.UnixMilli()+1, q.To.UnixMilli()
+	}
+	for _, filter := range q.Where {
+		if filter.Dimension <= Customer {
+			w.factFilters = append(w.factFilters, filter)
+		} else {
+			w.pointFilters = append(w.pointFilters, filter)
+		}
+	}
+	for _, part := range q.Parts {
+		w.bucketEnds = append(w.bucketEnds, min(part.To.UnixMilli(), w.to))
+	}
+	for i, days := range []int{7, 30, 90} {
+		w.ageBandStarts[i] = startOfInterval(time.UnixMilli(w.to-1).In(q.To.Location()), "day").AddDate(0, 0, -days).UnixMilli()
+	}
+	return w
+}
+
+// key returns the value of a fact or point in a dimension.
+func (w *scanner) key(d Dimension, f *Packed, p *Point) string {
+	switch d {
+	case Customer:
+		return cmp.Or(w.Customers[w.facts.Key(f, Caller)], None)
+	case Clock:
+		return p.Clock
+	case Mark:
+		return strconv.FormatInt(p.Value, 10)
+	case Age:
+		return ageBands[Whether(p.Weight < w.ageBandStarts[0])+Whether(p.Weight < w.ageBandStarts[1])+Whether(p.Weight < w.ageBandStarts[2])]
+	}
+	return cmp.Or(w.facts.Key(f, d), None)
+}
+
+// each calls take for every matching point: once with "" if it counts towards the total, and once with the key of each row in which it
+// counts.
+func (w *scanner) each(take func(row string, f *Packed, p *Point)) {
+	var p Point // reused, because whatever is passed to take escapes to the heap
+	for i := range w.facts.Packed {
+		f := &w.facts.Packed[i]
+		if f.Tells&(1<<w.Of) == 0 || f.Last < min(w.from, w.to) || f.First >= w.to || !w.matches(w.factFilters, f, nil) {
+			continue
+		}
+		for p = range w.facts.Points(f, w.Of) {
+			if w.Of == AreaEvent && p.Clock != w.Name {
+				continue
+			}
+			if p.At < w.to && (p.At >= w.from || p.What == Open) && w.matches(w.pointFilters, f, &p) {
+				w.assignToRows(f, &p, take)
+			}
+		}
+	}
+}
+
+func (w *scanner) matches(filters []Filter, f *Packed, p *Point) bool {
+	for _, filter := range filters {
+		if !slices.Contains(filter.Keys, w.key(filter.Dimension, f, p)) {
+			return false
+		}
+	}
+	return true
+}
+
+// assignToRows calls take for the total and the rows in which a point counts. An open ticket counts in every time bucket at whose end
+// it was open.
+func (w *scanner) assignToRows(f *Packed, p *Point, take func(string, *Packed, *Point)) {
+	if p.What != Open || p.Value >= w.to {
+		if take("", f, p); w.By != nil {
+			take(w.key(*w.By, f, p), f, p)
+		}
+	}
+	part, _ := slices.BinarySearch(w.bucketEnds, p.At+1)
+	if p.What != Open && part < len(w.bucketEnds) {
+		take(w.Parts[part].Key, f, p)
+	}
+	for ; p.What == Open && part < len(w.bucketEnds) && w.bucketEnds[part] <= p.Value; part++ {
+		take(w.Parts[part].Key, f, p)
+	}
+}
+
+// fixedRowKeys returns, in order, the rows that are shown even when empty. It returns nil if the rows depend on the data.
+func (q *Question) fixedRowKeys() (keys []string) {
+	for _, part := range q.Parts {
+		keys = append(keys, part.Key)
+	}
+	switch {
+	case q.By != nil && *q.By == Age:
+		return ageBands
+	case q.By != nil && *q.By == Mark:
+		return strings.Fields(map[Happening]string{Rated: "1 2 3 4 5", Recommended: "0 1 2 3 4 5 6 7 8 9 10"}[q.Of])
+	}
+	return keys
+}
+
+// RowUnit returns the unit of the rows. Rows that are grouped by rating count responses.
+func (q *Question) RowUnit() string {
+	if q.By != nil && *q.By == Mark {
+		return Count
+	}
+	return q.Unit
+}
+
+// IsRanked reports whether the rows are sorted by value.
+func (q *Question) Ranked() bool {
+	return q.fixedRowKeys() == nil && q.By != nil && !slices.Contains([]Dimension{Priority, Impact, Urgency}, *q.By)
+}
+
+// Run computes the total and the rows. Ranked rows start with the worst value, or the largest if neither direction is better. Other
+// rows are in their natural order.
+func (q *Question) Answer(facts *Facts) (Result, []Row) {
+	total, aggregates, keepValues := &aggregate{}, map[string]*aggregate{}, q.Timed() || q.Of == Rated || q.Of == Recommended
+	q.newScanner(facts).each(func(row string, _ *Packed, p *Point) {
+		into := total
+		if row != "" {
+			if into = aggregates[row]; into == nil {
+				into = &aggregate{}
+				aggregates[row] = into
+			}
+		}
+		into.add(p, keepValues)
+	})
+	keys := q.fixedRowKeys()
+	if keys == nil {
+		keys = slices.Sorted(maps.Keys(aggregates))
+	}
+	rows := make([]Row, len(keys))
+	for i, key := range keys {
+		rows[i] = Row{key, cmp.Or(aggregates[key], &aggregate{}).result(q, q.RowUnit())}
+	}
+	if q.Ranked() {
+		slices.SortStableFunc(rows, func(a, b Row) int {
+			if a.Value == nil || b.Value == nil {
+				return b.Count - a.Count
+			}
+			return cmp.Or(q.Better, Less) * cmp.Compare(*a.Value, *b.Value)
+		})
+	}
+	return total.result(q, q.Unit), rows
+}
+
+// Detail is a data point that contributes to a result, with the id of its record.
+type Trace struct {
+	ID record.ID
+	Point
+}
+
+// Details returns the points behind a row, or behind the total if row is "". The worst come first, then the newest. Open tickets and
+// forecasts are in chronological order.
+func (q *Question) Traces(facts *Facts, row string) (details []Trace) {
+	q.newScanner(facts).each(func(in string, f *Packed, p *Point) {
+		if in == row {
+			details = append(details, Trace{f.ID, *p})
+		}
+	})
+	slices.SortFunc(details, func(a, b Trace) int {
+		if q.Of == Open || q.Ahead() {
+			return cmp.Or(cmp.Compare(a.At, b.At), bytes.Compare(a.ID[:], b.ID[:]))
+		}
+		return cmp.Or(cmp.Or(q.Better, Less)*cmp.Compare(a.Value-a.Weight, b.Value-b.Weight), cmp.Compare(b.At, a.At), bytes.Compare(a.ID[:], b.ID[:]))
+	})
+	return details
+}
+
+// EarliestEvent returns the time of the first point of an event, or fallback if that is earlier.
+func Beginning(facts *Facts, of Happening, fallback time.Time) time.Time {
+	first := fallback.UnixMilli()
+	for i := range facts.Packed {
+		if f := &facts.Packed[i]; f.First < first {
+			for p := range facts.Points(f, of) {
+				first = min(first, p.At)
+			}
+		}
+	}
+	return time.UnixMilli(first).In(fallback.Location())
+}
+
+// Keys returns all values that occur in a dimension, in any period. It returns none for Customer, because customers are records.
+func (q *Question) Keys(facts *Facts, d Dimension) []string {
+	seen := map[string]bool{}
+	for i := range facts.Packed {
+		switch f := &facts.Packed[i]; {
+		case d < Customer:
+			seen[facts.Key(f, d)] = true
+		case d == Clock:
+			for p := range facts.Points(f, SLAOutcome) {
+				seen[p.Clock] = true
+			}
+		}
+	}
+	delete(seen, "")
+	return slices.AppendSeq(slices.Clone((&Question{Figure: q.Figure, By: &d}).fixedRowKeys()), maps.Keys(seen))
+}
