@@ -70,8 +70,8 @@ func loadPage(file string) (Page, bool) {
 	return page, true
 }
 
-// RewriteLinks returns the page's Markdown with its links rewritten to start with the URL prefixes pages and pictures. A link to anything that is
-// not in the manual is replaced by its text.
+// RewriteLinks returns the page's Markdown with its links rewritten to start with the URL prefixes pages and pictures.
+// A link to anything that is not in the manual is replaced by its text.
 func (p Page) RewriteLinks(pages, pictures string) string {
 	return markdownLink.ReplaceAllStringFunc(p.Text, func(match string) string {
 		found := markdownLink.FindStringSubmatch(match)
