@@ -58,6 +58,7 @@ func (s *Service) startSyncer(ctx, life context.Context) error {
 func (s *Service) watchSyncStatus(life context.Context) {
 	changes, done := s.syncer.Changes()
 	defer done()
+	s.markCompleteIfCaughtUp(life) // the syncer is already running and may have caught up before this subscription
 	for {
 		select {
 		case <-life.Done():
