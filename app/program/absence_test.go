@@ -36,6 +36,7 @@ func saveTickets(t *testing.T, p *Program, count int) []record.EditID {
 // TestADeviceThatWasAwayFor400DaysLosesNothing is scenario 14 on whole programs: certificates have expired, the node keeps its log for 30 days, and 300 edits
 // wait on the desktop.
 func TestADeviceThatWasAwayFor400DaysLosesNothing(t *testing.T) {
+	t.Parallel()
 	var passed atomic.Int64
 	open := func(folder string) *Program { return openLater(t, folder, &passed) }
 	home, away := t.TempDir(), t.TempDir()

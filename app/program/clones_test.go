@@ -16,6 +16,7 @@ import (
 // A desktop's disk is cloned and both copies are used. Administrators are warned on their own devices until one confirms that only one
 // copy remains. Nothing is lost.
 func TestAdministratorsAreToldOfACopiedDevice(t *testing.T) {
+	t.Parallel()
 	p := foundSite(t, t.TempDir())
 	defer closeProgram(t, p)
 	first := filepath.Join(t.TempDir(), "first")

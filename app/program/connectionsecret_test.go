@@ -24,6 +24,7 @@ func connect(t testing.TB, p *Program, kind string, fields facts) string {
 }
 
 func TestANodeThatComesLaterGetsTheSecret(t *testing.T) {
+	t.Parallel()
 	first, second, _ := twoNodes(t, func(*Program) []string { return nil })
 	id := connect(t, first, "mailbox", facts{"email": "help@northlake.example"})
 	waitCaughtUp(t, second, first)

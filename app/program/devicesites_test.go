@@ -17,6 +17,7 @@ import (
 // TestADesktopMovesToAnotherSiteWhileItRuns changes a desktop's home: what waited at the old one is handed over, and what its person writes from then on
 // belongs to the new one.
 func TestADesktopMovesToAnotherSiteWhileItRuns(t *testing.T) {
+	t.Parallel()
 	p := foundSite(t, t.TempDir())
 	defer closeProgram(t, p)
 	other := joinDesktop(t, p, t.TempDir())
@@ -106,6 +107,7 @@ func openNode(t *testing.T) *Program {
 // TestChangingANodesAddress gives a node another address. The Raft cluster commits with it there, and other devices read the address in
 // its record.
 func TestTheGroupIsToldWhereANodeIsReached(t *testing.T) {
+	t.Parallel()
 	p, other := openNode(t), openNode(t)
 	defer closeProgram(t, p)
 	defer closeProgram(t, other)

@@ -10,6 +10,7 @@ import (
 // TestASiteFoundedOnADesktopAcceptsNodes starts the founding desktop as a node. It accepts other nodes, keeps its data, and can run as
 // a desktop again afterwards.
 func TestASiteOfADesktopTakesInNodes(t *testing.T) {
+	t.Parallel()
 	first := silentConfig(t.TempDir())
 	p := foundSite(t, first.Data)
 	before := createTicket(t, p)

@@ -54,6 +54,7 @@ func twoNodes(t *testing.T, invites func(first *Program) []string) (first, secon
 
 // TestTwoNodesAreOfferedTheSameInvite lets two devices use one invite at two nodes at the same time.
 func TestTwoNodesAreOfferedTheSameInvite(t *testing.T) {
+	t.Parallel()
 	const rounds = 4
 	first, second, invites := twoNodes(t, func(p *Program) (made []string) {
 		for range rounds {
@@ -108,6 +109,7 @@ func TestTwoNodesAreOfferedTheSameInvite(t *testing.T) {
 
 // A device that retries while its first attempt is undecided is not told that somebody else used its invite.
 func TestAnInviteThatIsUndecidedIsNotUsed(t *testing.T) {
+	t.Parallel()
 	p := foundSite(t, t.TempDir())
 	defer closeProgram(t, p)
 	device, invite := record.DeviceID{7}, identity.InviteRecord(enrol.InviteID{7})

@@ -15,6 +15,7 @@ import (
 // TestNobodyRecoversWhileNodesAnswer closes a desktop whose node is healthy, and tries to recover the cluster from the desktop and from
 // a backup.
 func TestNobodyRecoversWhileNodesAnswer(t *testing.T) {
+	t.Parallel()
 	p := foundSite(t, t.TempDir())
 	defer closeProgram(t, p)
 	key, err := p.Services().Sync.RecoveryKey(t.Context(), false)

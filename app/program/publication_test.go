@@ -258,6 +258,7 @@ func publishConflicting(t *testing.T, p, other *Program, name string) (first, se
 // Scenario 29: two devices publish from one base. One swap succeeds; the other device is told that the branch moved, sees the
 // difference and resolves it. Both histories reach all devices.
 func TestOfTwoPublicationsFromOneBaseOneSucceeds(t *testing.T) {
+	t.Parallel()
 	const name = "runbooks/site-cut-off.md"
 	p := foundSite(t, t.TempDir())
 	defer closeProgram(t, p)
@@ -302,6 +303,7 @@ func TestOfTwoPublicationsFromOneBaseOneSucceeds(t *testing.T) {
 
 // Scenario 30: a runbook that two desktops edited offline is merged on a third one. The merge has both as parents, and all end on it.
 func TestAThirdDesktopMergesWhatTwoWrote(t *testing.T) {
+	t.Parallel()
 	const name = "runbooks/site-cut-off.md"
 	p := foundSite(t, t.TempDir())
 	defer closeProgram(t, p)

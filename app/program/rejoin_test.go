@@ -215,6 +215,7 @@ func TestWhoWasNotLeftBehindDoesNotJoinAgain(t *testing.T) {
 
 // A desktop finds its moved cluster with an invite, which stays unused, and keeps its unsynced edits.
 func TestAnInviteLeadsADeviceToItsOwnCluster(t *testing.T) {
+	t.Parallel()
 	home, folder := t.TempDir(), t.TempDir()
 	p := foundSite(t, home)
 	desktop := joinDesktop(t, p, folder)

@@ -57,6 +57,7 @@ func voters(t *testing.T, p *Program) (ids []string) {
 // TestARevokedNodeLeavesTheRaftCluster checks that a revoked node, even the leader, decides nothing, receives no commits and no longer
 // counts towards the quorum.
 func TestANodeThatIsShutOutLeavesTheGroup(t *testing.T) {
+	t.Parallel()
 	for _, leads := range []bool{false, true} {
 		t.Run(map[bool]string{false: "a follower", true: "the leader"}[leads], func(t *testing.T) {
 			stays, out := nodePair(t)
@@ -91,6 +92,7 @@ func TestANodeThatIsShutOutLeavesTheGroup(t *testing.T) {
 // TestANodeIsNotRevokedWithoutAQuorum checks that a node that cannot be removed for lack of a quorum is not revoked either: it may come
 // back, and is needed.
 func TestNobodyIsShutOutWhereNobodyCanBeTakenOut(t *testing.T) {
+	t.Parallel()
 	p, other := nodePair(t)
 	defer closeProgram(t, p)
 	id := other.folder.Device.ID()

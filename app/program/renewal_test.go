@@ -67,6 +67,7 @@ func waitForRenewal(t *testing.T, p *Program, due time.Time) {
 // TestALongAbsentLaptopFindsAMovedNode keeps a laptop away for over a year while its node moves. An invite gives the new address, and
 // the laptop's edits sync.
 func TestWhoWasAwayForLongFindsANodeThatMoved(t *testing.T) {
+	t.Parallel()
 	var ahead atomic.Int64
 	wall := func() time.Time { return time.Now().Add(time.Duration(ahead.Load())) }
 	open := func(folder, listen string, role Role) *Program {

@@ -66,6 +66,7 @@ func finds(t *testing.T, p *Program, text string) bool {
 
 // TestADeviceReceivesOnlyItsSites is scenario 26, with a site that is joined and left while the program runs.
 func TestADeviceReceivesOnlyItsSites(t *testing.T) {
+	t.Parallel()
 	p := foundSite(t, t.TempDir())
 	defer closeProgram(t, p)
 	folder := t.TempDir()
@@ -125,6 +126,7 @@ func TestADeviceReceivesOnlyItsSites(t *testing.T) {
 
 // TestADeviceIsForASiteAgain lets a device write in a site, leave it and come back: it sees again what it wrote there, and goes on writing.
 func TestADeviceIsForASiteAgain(t *testing.T) {
+	t.Parallel()
 	p := foundSite(t, t.TempDir())
 	defer closeProgram(t, p)
 	folder := t.TempDir()
