@@ -10,23 +10,23 @@ import (
 	"holdfast/sync/session"
 )
 
-// clone copies a desktop's disk, key and all, and lets both go on, as after restoring an image on a second machine. At most once a run. Where the device
-// was stopped in good order, both copies believe that they may go on with its incarnations.
-func (w faults) clone() error {
+// cloneDesktop copies a desktop's disk, including its key, and runs both copies, as after restoring an image on a second machine. It
+// happens at most once per run. If the device was stopped cleanly, both copies believe that they may continue its incarnations.
+func (w faults) cloneDesktop() error {
 	d := pick(w.world, w.devices)
-	if d.node || w.cloned || d.disk.room > 0 || w.outcast.device == d {
+	if d.node || w.cloned || d.disk.limitedSpace > 0 || w.revocation.device == d {
 		return nil
 	}
-	w.cloned, w.twins = true, d.ID()
-	w.network().hangUp(d)
+	w.cloned, w.clonedID = true, d.ID()
+	w.network().disconnect(d)
 	running := w.chance(30)
-	w.note("%s is cloned, running: %v", d.name, running)
+	w.tracef("%s is cloned, running: %v", d.name, running)
 	twin := *d
-	twin.name, twin.claims, twin.reached = d.name+"'", session.NewClaims(), map[record.Space]record.Frontier{}
-	twin.dir, twin.random, twin.disk = filepath.Join(w.dir, twin.name), newSource(w.rand.Uint64()), newDisk(w.rand.Uint64())
+	twin.name, twin.claims, twin.lastFrontiers = d.name+"'", session.NewClaims(), map[record.Space]record.Frontier{}
+	twin.dir, twin.random, twin.disk = filepath.Join(w.dir, twin.name), newRandomSource(w.rand.Uint64()), newDisk(w.rand.Uint64())
 	copied := func() error { return copyFolder(d.dir, twin.dir) }
 	stopped := func() error { return d.store.Close() }
-	order := []func() error{stopped, copied, func() error { return w.sameMachine(d, &twin) }}
+	order := []func() error{stopped, copied, func() error { return w.matchCleanMarker(d, &twin) }}
 	if running {
 		order = []func() error{copied, stopped}
 	}
@@ -36,18 +36,18 @@ func (w faults) clone() error {
 		}
 	}
 	w.devices = append(w.devices, &twin)
-	err := w.open(d)
-	return errors.Join(err, w.open(&twin))
+	err := w.openUndamaged(d)
+	return errors.Join(err, w.openUndamaged(&twin))
 }
 
-// sameMachine makes the stopped copy's clean marker fit its folder, as on a copied virtual disk, where the folder keeps its number: opening and closing it
-// leaves a marker that fits, into which the original's incarnations go.
-func (w faults) sameMachine(d, twin *device) error {
-	var original, copied marker
+// matchCleanMarker makes the stopped copy's clean marker match its folder, as on a copied virtual disk, where the folder keeps its
+// number. Opening and closing the copy leaves a matching marker, which then receives the original's incarnations.
+func (w faults) matchCleanMarker(d, twin *device) error {
+	var original, copied cleanMarker
 	if err := readMarker(d.dir, &original); err != nil {
 		return err
 	}
-	if err := w.open(twin); err != nil {
+	if err := w.openUndamaged(twin); err != nil {
 		return err
 	}
 	if err := twin.store.Close(); err != nil {
@@ -64,17 +64,17 @@ func (w faults) sameMachine(d, twin *device) error {
 	return os.WriteFile(filepath.Join(twin.dir, markerName), raw, 0o600)
 }
 
-// markerName and marker are the store's clean marker: which folder it is for, and where the device's incarnations stand.
+// markerName and cleanMarker mirror the store's clean marker, which names its folder and the positions of the device's incarnations.
 const markerName = "CLEAN"
 
-type marker struct {
+type cleanMarker struct {
 	FolderDevice uint64       `cbor:"1,keyasint"`
 	FolderNumber uint64       `cbor:"2,keyasint"`
 	Own          record.Value `cbor:"3,keyasint"`
 	JournalBytes int64        `cbor:"4,keyasint"`
 }
 
-func readMarker(dir string, into *marker) error {
+func readMarker(dir string, into *cleanMarker) error {
 	raw, err := os.ReadFile(filepath.Join(dir, markerName))
 	if err != nil {
 		return err
@@ -82,28 +82,28 @@ func readMarker(dir string, into *marker) error {
 	return record.Decode(raw, into)
 }
 
-// fate gives the outcome of an edit: its own or, where another edit under the same id was committed, that of the one under which its device
-// offered it again.
-func (w checker) fate(e *written, outcomes map[record.EditID]*record.Outcome) (*record.Outcome, error) {
+// finalOutcome returns the outcome of an edit. If another edit was committed under the same ID, it returns the outcome of the edit's
+// resubmission under a new ID.
+func (w checker) finalOutcome(e *savedEdit, outcomes map[record.EditID]*record.Outcome) (*record.Outcome, error) {
 	if o := outcomes[e.id]; o != nil && o.Hash == e.hash {
 		return o, nil
 	}
 	if e.by.gone {
 		return nil, nil
 	}
-	aside, err := e.by.store.Quarantine(w.ctx)
+	quarantined, err := e.by.store.Quarantine(w.ctx)
 	if err != nil {
 		return nil, err
 	}
-	for _, q := range aside {
+	for _, q := range quarantined {
 		if q.Edit == e.id && q.Sealed.Hash() == e.hash && !q.NewID.IsZero() {
 			w.tally["offered again"]++
 			return outcomes[q.NewID], nil
 		}
 	}
 	text := ""
-	for _, q := range aside {
-		text += fmt.Sprintf(" %s=>%s(%v)", short(q.Edit), short(q.NewID), q.Reissue)
+	for _, q := range quarantined {
+		text += fmt.Sprintf(" %s=>%s(%v)", shortID(q.Edit), shortID(q.NewID), q.Reissue)
 	}
-	return nil, fmt.Errorf("edit %s lost its id on %s and was not offered again:%s", short(e.id), e.by.name, text)
+	return nil, fmt.Errorf("edit %s lost its id on %s and was not offered again:%s", shortID(e.id), e.by.name, text)
 }

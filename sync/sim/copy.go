@@ -11,14 +11,15 @@ import (
 	"syscall"
 )
 
-// copiesMax bounds how often a folder is copied again because the database's background work changed it meanwhile.
-const copiesMax = 50
+// maxCopyAttempts limits how often a folder is copied again because the database's background work changed it meanwhile.
+const maxCopyAttempts = 50
 
-// copyFolder copies a folder as it stands at one instant, with the holes of its files. The database writes a table after it was opened, in its own time: a copy
-// across that is no crash that could happen, and two copies in a row that are the same byte for byte are none across it.
+// copyFolder makes a point-in-time copy of a folder and keeps its files sparse. The database writes tables in the background after it
+// opens, and a copy that overlaps such a write is not a state that a crash could leave. So the folder is copied until two consecutive
+// copies are identical.
 func copyFolder(from, to string) error {
 	var before [sha256.Size]byte
-	for range copiesMax {
+	for range maxCopyAttempts {
 		sum := sha256.New()
 		if err := errors.Join(os.RemoveAll(to), copyOnce(from, to, sum)); err != nil {
 			return err
@@ -84,7 +85,7 @@ func copyFile(from, to string, sum io.Writer) (err error) {
 	}
 }
 
-// blockBytes is how much is copied at once, where there is anything but zeros.
+// blockBytes is the unit of copying. Blocks of zeros are skipped.
 const blockBytes = 64 << 10
 
 func copyBlock(in, out *os.File, at int64, sum io.Writer) (next int64, err error) {
@@ -103,16 +104,16 @@ func copyBlock(in, out *os.File, at int64, sum io.Writer) (next int64, err error
 	return at + int64(n), err
 }
 
-// seekData is what finds the next byte that is no hole, on systems that know holes.
+// seekData is SEEK_DATA, which finds the next byte outside a hole on systems with sparse files.
 const seekData = 3
 
-// nextData gives where reading goes on: behind the hole at an offset, or there.
+// nextData returns the first offset from at onwards that is not in a hole, or size if there is none.
 func nextData(f *os.File, at, size int64) int64 {
 	next, err := f.Seek(at, seekData)
 	switch {
 	case at >= size:
 		return size
-	case errors.Is(err, syscall.ENXIO): // nothing but a hole behind it
+	case errors.Is(err, syscall.ENXIO): // Only a hole follows.
 		return size
 	case err != nil || next < at:
 		return at

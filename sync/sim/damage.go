@@ -13,13 +13,14 @@ import (
 	"time"
 )
 
-// memoryTable is the ending of the file in which the database keeps its newest changes until they go into a table. It syncs it when asked to only.
-const memoryTable = ".mem"
+// memoryTableSuffix is the extension of the file that holds the database's newest writes until they are flushed to a table. The
+// database syncs it only on request.
+const memoryTableSuffix = ".mem"
 
-// keyFile tells which key a database is locked with. Where it is damaged, a store says that the key is another one, and touches nothing.
+// keyFile identifies the key that encrypts a database. If it is damaged, the store reports a wrong key and touches nothing.
 const keyFile = "KEYREGISTRY"
 
-// databaseFiles gives the files of a data folder's database that hold anything, in order.
+// databaseFiles returns the non-empty files of a data folder's database in order, except the key file.
 func databaseFiles(dir string) ([]string, error) {
 	name, err := os.ReadFile(filepath.Join(dir, "CURRENT"))
 	if err != nil {
@@ -47,7 +48,7 @@ func databaseFiles(dir string) ([]string, error) {
 	return all, nil
 }
 
-// dataEnd gives where a file's last byte that is not zero ends.
+// dataEnd returns the offset just past a file's last non-zero byte.
 func dataEnd(path string) (int64, error) {
 	f, err := os.Open(path)
 	if err != nil {
@@ -73,39 +74,41 @@ func dataEnd(path string) (int64, error) {
 	return end, nil
 }
 
-// memoryTables gives the files of a database's newest changes, in order.
+// memoryTables returns the database's memory table files in order.
 func memoryTables(dir string) ([]string, error) {
 	name, err := os.ReadFile(filepath.Join(dir, "CURRENT"))
 	if err != nil {
 		return nil, err
 	}
-	return filepath.Glob(filepath.Join(dir, "db", strings.TrimSpace(string(name)), "*"+memoryTable))
+	return filepath.Glob(filepath.Join(dir, "db", strings.TrimSpace(string(name)), "*"+memoryTableSuffix))
 }
 
-// tidyMax is how long a database may take, in real time, to write the tables that it has to write after it was opened.
-const tidyMax = 20 * time.Second
+// flushTimeout is how long, in real time, a database may take to flush its memory tables after opening.
+const flushTimeout = 20 * time.Second
 
-// awaitTidy waits until a database has written what it found in memory tables: then it holds still until it is changed again. Nothing tells but its files.
-func awaitTidy(ctx context.Context, dir string) (newest string, err error) {
-	patience, end := context.WithTimeout(ctx, tidyMax)
+// awaitFlush waits until a database has flushed the memory tables that it found on opening, and returns the remaining one. After that
+// its files stay unchanged until the next write. The files are the only sign of this.
+func awaitFlush(ctx context.Context, dir string) (newest string, err error) {
+	deadline, end := context.WithTimeout(ctx, flushTimeout)
 	defer end()
-	look := time.NewTicker(time.Millisecond)
-	defer look.Stop()
+	ticker := time.NewTicker(time.Millisecond)
+	defer ticker.Stop()
 	for {
 		tables, err := memoryTables(dir)
 		if err != nil || len(tables) == 1 {
 			return strings.Join(tables, ""), err
 		}
 		select {
-		case <-look.C:
-		case <-patience.Done():
-			return "", fmt.Errorf("the database in %s does not come to rest: %v: %w", dir, tables, patience.Err())
+		case <-ticker.C:
+		case <-deadline.Done():
+			return "", fmt.Errorf("the database in %s does not come to rest: %v: %w", dir, tables, deadline.Err())
 		}
 	}
 }
 
-// forget takes from a database what a power cut may take: the end of what was written since it was opened. part is how much stays, from 0 to 1.
-func forget(dir string, since int64, part float64) error {
+// dropUnsyncedWrites removes what a power cut may take from a database: the end of what was written after the offset since. part is the
+// fraction that stays, from 0 to 1.
+func dropUnsyncedWrites(dir string, since int64, part float64) error {
 	tables, err := memoryTables(dir)
 	if err != nil || len(tables) == 0 {
 		return err
@@ -115,10 +118,10 @@ func forget(dir string, since int64, part float64) error {
 	if err != nil || end <= since {
 		return err
 	}
-	return zero(last, since+int64(part*float64(end-since)), end)
+	return zeroRange(last, since+int64(part*float64(end-since)), end)
 }
 
-func zero(path string, from, to int64) error {
+func zeroRange(path string, from, to int64) error {
 	f, err := os.OpenFile(path, os.O_RDWR, 0)
 	if err != nil {
 		return err
@@ -127,8 +130,8 @@ func zero(path string, from, to int64) error {
 	return errors.Join(err, f.Close())
 }
 
-// rot damages one of a database's files: some bytes are others, the end is missing, or all of it is.
-func rot(dir string, random *rand.Rand) (what string, err error) {
+// damageRandomFile flips bytes in, truncates or deletes one of a database's files, and describes what it did.
+func damageRandomFile(dir string, random *rand.Rand) (what string, err error) {
 	files, err := databaseFiles(dir)
 	if err != nil || len(files) == 0 {
 		return "nothing", err
@@ -145,10 +148,11 @@ func rot(dir string, random *rand.Rand) (what string, err error) {
 	case 1:
 		return filepath.Base(path) + " is gone", os.Remove(path)
 	}
-	return fmt.Sprintf("%s is wrong at %d of %d", filepath.Base(path), at, end), flip(path, at)
+	return fmt.Sprintf("%s is wrong at %d of %d", filepath.Base(path), at, end), flipBytes(path, at)
 }
 
-func flip(path string, at int64) error {
+// flipBytes corrupts up to eight bytes of a file, starting at an offset.
+func flipBytes(path string, at int64) error {
 	f, err := os.OpenFile(path, os.O_RDWR, 0)
 	if err != nil {
 		return err

@@ -6,7 +6,7 @@ import (
 	"holdfast/sync/session"
 )
 
-// describe gives a message in a few words.
+// describe summarises a message for the trace.
 func describe(m session.Message) string {
 	switch m := m.(type) {
 	case *session.Hello:

@@ -12,63 +12,63 @@ import (
 	"holdfast/backend/engine/store"
 )
 
-// disk is what a device's journal lies on, and what says how much room there is. It fails where the simulation wants it to.
+// disk holds a device's journal and reports the free space. It fails on the simulation's command.
 type disk struct {
 	store.Disk
-	random  *rand.Rand
-	changes int              // so far
-	stopAt  int              // the change that happens in part only, and after which nothing works; zero: never
-	room    uint64           // bytes that are said to be free; zero: plenty
-	deaf    bool             // reading fails
-	synced  map[string]int64 // by path: how much of a file a power cut spares
+	random       *rand.Rand
+	writes       int              // write operations so far
+	powerCutAt   int              // the write that the power cut interrupts, after which all fail; zero means never
+	limitedSpace uint64           // the free space to report; zero means plenty
+	unreadable   bool             // reads fail
+	synced       map[string]int64 // by path, how many bytes of a file survive a power cut
 }
 
-// What is free on a disk on which the database writes no more, and on one that takes no saves either.
+// Free space in bytes. On a nearly full disk the database stops writing; on a full one saves fail too.
 const (
-	nearlyFull = 110 << 20
-	quiteFull  = 60 << 20
-	plenty     = 1 << 40
+	nearlyFull     = 110 << 20
+	completelyFull = 60 << 20
+	plenty         = 1 << 40
 )
 
-var errPower = errors.New("the power is gone")
+var errPowerCut = errors.New("the power is gone")
 
 func newDisk(seed uint64) *disk {
-	return &disk{random: rand.New(newSource(seed).from), synced: map[string]int64{}}
+	return &disk{random: rand.New(newRandomSource(seed).from), synced: map[string]int64{}}
 }
 
-// change counts a change; cut says that it is the one that happens in part.
-func (d *disk) change() (cut bool, err error) {
-	if d.room == quiteFull {
+// countWrite counts a write operation. cut is true for the one that the power cut interrupts.
+func (d *disk) countWrite() (cut bool, err error) {
+	if d.limitedSpace == completelyFull {
 		return false, syscall.ENOSPC
 	}
-	d.changes++
+	d.writes++
 	switch {
-	case d.stopAt == 0 || d.changes < d.stopAt:
+	case d.powerCutAt == 0 || d.writes < d.powerCutAt:
 		return false, nil
-	case d.changes == d.stopAt:
+	case d.writes == d.powerCutAt:
 		return true, nil
 	}
-	return false, errPower
+	return false, errPowerCut
 }
 
-func (d *disk) stopped() bool { return d.stopAt > 0 && d.changes >= d.stopAt }
+func (d *disk) hasLostPower() bool { return d.powerCutAt > 0 && d.writes >= d.powerCutAt }
 
-// whole makes a change that cannot happen in part.
-func (d *disk) whole(do func() error) error {
-	cut, err := d.change()
+// writeAtomically performs an operation that happens either completely or not at all.
+func (d *disk) writeAtomically(do func() error) error {
+	cut, err := d.countWrite()
 	switch {
 	case err != nil:
 		return err
 	case cut:
-		return errPower
+		return errPowerCut
 	}
 	return do()
 }
 
-// OpenFile is store.FileSystem's.
+// OpenFile implements store.FileSystem.
 func (d *disk) OpenFile(name string, flag int, perm fs.FileMode) (store.File, error) {
 	if flag&os.O_CREATE != 0 {
-		if err := d.whole(func() error { return nil }); err != nil {
+		if err := d.writeAtomically(func() error { return nil }); err != nil {
 			return nil, err
 		}
 	}
@@ -82,71 +82,72 @@ func (d *disk) OpenFile(name string, flag int, perm fs.FileMode) (store.File, er
 	return &file{File: f, disk: d}, nil
 }
 
-// Remove is store.FileSystem's.
+// Remove implements store.FileSystem.
 func (d *disk) Remove(name string) error {
-	return d.whole(func() error { return os.Remove(name) })
+	return d.writeAtomically(func() error { return os.Remove(name) })
 }
 
-// Rename is store.FileSystem's.
+// Rename implements store.FileSystem.
 func (d *disk) Rename(from, to string) error {
-	return d.whole(func() error { return os.Rename(from, to) })
+	return d.writeAtomically(func() error { return os.Rename(from, to) })
 }
 
-// SyncFolder is store.FileSystem's.
-func (d *disk) SyncFolder(string) error { return d.whole(func() error { return nil }) }
+// SyncFolder implements store.FileSystem.
+func (d *disk) SyncFolder(string) error { return d.writeAtomically(func() error { return nil }) }
 
-// FreeBytes is store.FileSystem's.
+// FreeBytes implements store.FileSystem.
 func (d *disk) FreeBytes(string) (uint64, error) {
-	if d.room > 0 {
-		return d.room, nil
+	if d.limitedSpace > 0 {
+		return d.limitedSpace, nil
 	}
 	return plenty, nil
 }
 
-// file is an open file of a disk. Synced is what it says is synced: the simulation decides what a power cut spares, so no real sync is needed.
+// file is an open file on a disk. Sync only records the size: the simulation decides what survives a power cut, so no real sync is
+// needed.
 type file struct {
 	*os.File
 	disk *disk
 }
 
-// Read is store.File's.
+// Read implements store.File.
 func (f *file) Read(p []byte) (int, error) {
-	if f.disk.deaf {
+	if f.disk.unreadable {
 		return 0, syscall.EIO
 	}
 	return f.File.Read(p)
 }
 
-// Write is store.File's: a full disk takes half of it, a power cut some of it.
+// Write implements store.File. A full disk writes half of the data, and a power cut a random part.
 func (f *file) Write(p []byte) (int, error) {
-	cut, err := f.disk.change()
+	cut, err := f.disk.countWrite()
 	if cut {
-		err = errPower
+		err = errPowerCut
 		p = p[:f.disk.random.IntN(len(p)+1)]
 	} else if err != nil {
 		p = p[:len(p)/2]
 	}
-	n, wrong := f.File.Write(p)
-	return n, errors.Join(err, wrong)
+	n, writeErr := f.File.Write(p)
+	return n, errors.Join(err, writeErr)
 }
 
-// Truncate is store.File's: giving room back works on a full disk.
+// Truncate implements store.File. It also works on a full disk.
 func (f *file) Truncate(size int64) error {
-	if f.disk.room == quiteFull {
+	if f.disk.limitedSpace == completelyFull {
 		return f.File.Truncate(size)
 	}
-	return f.disk.whole(func() error { return f.File.Truncate(size) })
+	return f.disk.writeAtomically(func() error { return f.File.Truncate(size) })
 }
 
-// Sync is store.File's.
+// Sync implements store.File.
 func (f *file) Sync() error {
-	if f.disk.room == quiteFull {
-		return f.note()
+	if f.disk.limitedSpace == completelyFull {
+		return f.markSynced()
 	}
-	return f.disk.whole(f.note)
+	return f.disk.writeAtomically(f.markSynced)
 }
 
-func (f *file) note() error {
+func (f *file) markSynced() error {
 	info, err := f.Stat()
 	if err == nil {
 		f.disk.synced[f.Name()] = info.Size()
@@ -156,9 +157,9 @@ func (f *file) note() error {
 
 func pickFrom(random *rand.Rand, from ...int64) int64 { return from[random.IntN(len(from))] }
 
-// tear takes from the copy of a folder what a power cut takes: of what the journal had not synced, some or all. The disk is the one of the folder that was
-// copied.
-func (d *disk) tear(from, to string) error {
+// truncateUnsynced simulates a power cut in the copy of a folder by dropping none, some or all of the unsynced end of each journal
+// file. The receiver is the disk of the original folder.
+func (d *disk) truncateUnsynced(from, to string) error {
 	return filepath.WalkDir(filepath.Join(to, "journal"), func(path string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {
 			return err
@@ -171,7 +172,7 @@ func (d *disk) tear(from, to string) error {
 		if !known || info.Size() <= synced {
 			return nil
 		}
-		loose := info.Size() - synced
-		return os.Truncate(path, synced+pickFrom(d.random, 0, loose, d.random.Int64N(loose+1)))
+		unsynced := info.Size() - synced
+		return os.Truncate(path, synced+pickFrom(d.random, 0, unsynced, d.random.Int64N(unsynced+1)))
 	})
 }

@@ -7,16 +7,16 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// roundsMax bounds how often everybody meets until all is decided and known.
-const roundsMax = 200
+// maxHealRounds limits the rounds of syncing until every edit is decided and known everywhere.
+const maxHealRounds = 200
 
-// heal mends the network and lets everybody meet until nothing changes any more.
+// heal repairs the network and the disks, and syncs all devices until nothing changes any more.
 func (w *world) heal() error {
-	w.note("everything is mended")
-	clear(w.apart)
+	w.tracef("everything is mended")
+	clear(w.partitionSide)
 	for _, d := range w.devices {
-		if d.disk.room > 0 {
-			if err := w.faults().free(d); err != nil {
+		if d.disk.limitedSpace > 0 {
+			if err := w.faults().freeDisk(d); err != nil {
 				return err
 			}
 		}
@@ -24,50 +24,50 @@ func (w *world) heal() error {
 	for len(w.links) > 0 {
 		w.network().cut(w.links[0])
 	}
-	if err := w.renewAll(); err != nil {
+	if err := w.finishUpgrades(); err != nil {
 		return err
 	}
-	leader := w.leader()
-	for n := range roundsMax {
-		if n == roundsMax/2 {
-			if err := w.relent(leader); err != nil {
+	leader := w.finalLeader()
+	for n := range maxHealRounds {
+		if n == maxHealRounds/2 {
+			if err := w.readmitToUnblock(leader); err != nil {
 				return err
 			}
 		}
 		for _, d := range w.devices {
-			if d != leader && !w.network().linked(d, leader) {
+			if d != leader && !w.network().areLinked(d, leader) {
 				if err := w.network().connect(leader, d); err != nil {
 					return err
 				}
 			}
 		}
-		if err := w.round(leader); err != nil {
+		if err := w.syncRound(leader); err != nil {
 			return err
 		}
-		if !w.settled(leader) {
+		if !w.hasConverged(leader) {
 			continue
 		}
-		kept, err := w.keepAllNumbers()
+		kept, err := w.saveAllFormerNumbers()
 		if err != nil {
 			return err
 		}
-		owed, err := w.tend(leader)
-		if err != nil || !kept && !owed && w.late {
+		proposed, err := w.proposeMoveFollowUps(leader)
+		if err != nil || !kept && !proposed && w.convergedOnce {
 			return err
 		}
-		w.late = w.late || !kept && !owed
+		w.convergedOnce = w.convergedOnce || !kept && !proposed
 	}
-	return w.unsettled()
+	return w.convergenceError()
 }
 
-// round lets everything that is under way arrive, and the leader decide on what it holds then.
-func (w *world) round(leader *device) error {
+// syncRound delivers all messages in flight, lets the leader decide its pending edits, and applies the result on all nodes.
+func (w *world) syncRound(leader *device) error {
 	for _, d := range w.devices {
-		if err := errors.Join(w.keepNumbers(d), w.network().poll(d)); err != nil {
+		if err := errors.Join(w.saveFormerNumbers(d), w.network().poll(d)); err != nil {
 			return err
 		}
 	}
-	for all := w.network().waiting(); len(all) > 0; all = w.network().waiting() {
+	for all := w.network().endpointsWithFrames(); len(all) > 0; all = w.network().endpointsWithFrames() {
 		if err := w.network().deliver(pick(w, all)); err != nil {
 			return err
 		}
@@ -75,7 +75,7 @@ func (w *world) round(leader *device) error {
 	if err := w.raft().catchUp(leader); err != nil {
 		return err
 	}
-	if err := w.raft().decide(leader); err != nil {
+	if err := w.raft().proposeEntries(leader); err != nil {
 		return err
 	}
 	for _, n := range w.nodes() {
@@ -86,13 +86,13 @@ func (w *world) round(leader *device) error {
 	return nil
 }
 
-// settled reports whether all replicas stand where the leader stands and hold nothing else.
-func (w *world) settled(leader *device) bool {
-	if len(w.network().waiting()) > 0 {
+// hasConverged reports whether all replicas are at the leader's frontiers and have no pending edits.
+func (w *world) hasConverged(leader *device) bool {
+	if len(w.network().endpointsWithFrames()) > 0 {
 		return false
 	}
 	for _, d := range w.devices {
-		if apart, err := w.outside(d, leader); apart && err == nil {
+		if apart, err := w.isExcluded(d, leader); apart && err == nil {
 			continue
 		}
 		for _, space := range d.spaces {
@@ -111,8 +111,8 @@ func (w *world) settled(leader *device) bool {
 	return true
 }
 
-// unsettled says what keeps the devices apart.
-func (w *world) unsettled() error {
+// convergenceError describes each device's frontiers and pending edits after healing has failed.
+func (w *world) convergenceError() error {
 	all := []error{errors.New("the devices do not come together")}
 	for _, d := range w.devices {
 		for _, space := range d.spaces {
@@ -120,7 +120,7 @@ func (w *world) unsettled() error {
 			text := fmt.Sprintf("%s stands in %s at %d %s with %d pending", d.name, space, f.Commit, f.Digest.String()[:8], d.store.PendingIn(space))
 			pending := d.store.Pending(space)
 			for _, e := range pending[:min(len(pending), 5)] {
-				text += fmt.Sprintf(", holds %s (%s)", short(e.ID), e.Action)
+				text += fmt.Sprintf(", holds %s (%s)", shortID(e.ID), e.Action)
 			}
 			all = append(all, errors.New(text))
 		}
@@ -128,8 +128,9 @@ func (w *world) unsettled() error {
 	return errors.Join(all...)
 }
 
-// watch lets a device finish what it does by itself, then checks what must hold at every instant: commits only grow, and everybody has the same ones.
-func (w *world) watch(d *device) error {
+// settleAndCheck lets a device finish its background work, then checks what must hold at every instant: commits only grow, and all
+// devices have the same ones.
+func (w *world) settleAndCheck(d *device) error {
 	if err := d.store.Settle(w.ctx); err != nil {
 		return err
 	}
@@ -137,8 +138,8 @@ func (w *world) watch(d *device) error {
 		f := d.store.Frontier(space)
 		if w.recovery.tail[f.Chain] {
 			f.Space = space
-			d.reached[space] = f
-			continue // others may have had another history up to there
+			d.lastFrontiers[space] = f
+			continue // Others may have had a different history up to here.
 		}
 		chain := w.chains[branch{space, f.Generation}]
 		for uint64(len(chain)) <= f.Commit {
@@ -151,11 +152,11 @@ func (w *world) watch(d *device) error {
 		if chain[f.Commit] != f.Chain {
 			return fmt.Errorf("%s has another history of %s at %d", d.name, space, f.Commit)
 		}
-		if was := d.reached[space]; f.Commit < was.Commit && !w.recovery.lineage.Left(was) {
+		if was := d.lastFrontiers[space]; f.Commit < was.Commit && !w.recovery.lineage.Left(was) {
 			return fmt.Errorf("%s went back in %s from %d to %d", d.name, space, was.Commit, f.Commit)
 		}
 		f.Space = space
-		d.reached[space] = f
+		d.lastFrontiers[space] = f
 	}
-	return w.part(d)
+	return w.cutRevokedLinks(d)
 }

@@ -4,12 +4,12 @@ import "holdfast/backend/engine/record"
 
 const site record.Space = "site/LYO"
 
-// everything is the spaces of a device that reads all.
-var everything = []record.Space{record.Organisation, site}
+// defaultSpaces are the spaces of a device that reads everything, in a run without ticket moves.
+var defaultSpaces = []record.Space{record.Organisation, site}
 
-const cluster = "sim"
+const clusterName = "sim"
 
-// kinds are two kinds of records with a field of every merge rule: one shared, one of the site.
+// kinds are a shared kind and a site kind, each with a field of every merge rule, and the kind that records revocations.
 var kinds = record.Catalogue{
 	{Name: "case", Label: "Case", Prefix: "CAS", Title: "title", Fields: fields},
 	{Name: "part", Label: "Part", Prefix: "PRT", Title: "title", Shared: true, Fields: fields},
@@ -17,7 +17,7 @@ var kinds = record.Catalogue{
 		Name:   deviceKind,
 		Label:  "Device",
 		Shared: true,
-		Fields: []record.Definition{{Name: revoked, Label: "Shut out", Rule: record.RuleRegister, Type: record.TypeText}},
+		Fields: []record.Definition{{Name: revokedField, Label: "Shut out", Rule: record.RuleRegister, Type: record.TypeText}},
 	},
 }
 
@@ -36,15 +36,15 @@ var fields = []record.Definition{
 	{Name: "urgent", Rule: record.RuleRegister, Type: record.TypeFlag},
 }
 
-// steps are the transitions that the rules allow.
-var steps = map[string][]string{"": {"new"}, "new": {"working", "done"}, "working": {"done", "new"}, "done": {"working"}}
+// transitions maps each status to those that the rules allow next.
+var transitions = map[string][]string{"": {"new"}, "new": {"working", "done"}, "working": {"done", "new"}, "done": {"working"}}
 
-// rules is a small service desk.
+// rules are the rules of a minimal service desk.
 type rules struct{}
 
-// Permit is record.Rules'.
+// Permit implements record.Rules.
 func (rules) Permit(r record.Reader, e *record.Edit) *record.Reason {
-	why, err := standing(r, e.ID.Device)
+	why, err := revocationReason(r, e.ID.Device)
 	if err != nil {
 		return &record.Reason{Code: "unreadable", Sentence: "The permissions could not be read."}
 	}
@@ -57,9 +57,9 @@ func (rules) Permit(r record.Reader, e *record.Edit) *record.Reason {
 	return nil
 }
 
-// Transition is record.Rules'.
+// Transition implements record.Rules.
 func (rules) Transition(_ record.Reader, s *record.State, _ *record.Edit, m *record.Mutation) *record.Reason {
-	for _, to := range steps[s.Shown(m.Field).AsText()] {
+	for _, to := range transitions[s.Shown(m.Field).AsText()] {
 		if to == m.Value.AsText() {
 			return nil
 		}
@@ -67,7 +67,7 @@ func (rules) Transition(_ record.Reader, s *record.State, _ *record.Edit, m *rec
 	return &record.Reason{Code: "transition_refused", Sentence: "It cannot become that from where it is."}
 }
 
-// Consequences is record.Rules': what is finished is not urgent.
+// Consequences implements record.Rules. It clears the urgent flag of a record that is done.
 func (rules) Consequences(_ record.Reader, e *record.Edit, touched map[record.ID]*record.State) []record.Mutation {
 	var derived []record.Mutation
 	for i := range e.Mutations {

@@ -8,77 +8,79 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// A device that forgets may take edits with it that nobody else had seen. An edit survives as long as one replica that held it does, so these, and only these,
-// may be missing in the end. What lies in the group's log is decided or held by whoever planned it.
+// withDataLoss runs a fault that makes a device lose data. An edit survives as long as one replica holds it, so only the edits that
+// this device alone held are marked as possibly lost. Edits in the Raft log are decided, or held by the node that planned them. The
+// fault is skipped if it would orphan other edits, and it is an error if nobody held an undecided edit beforehand.
 
-// losing lets a device go on with less than it had. Before it, every undecided edit must be held by somebody.
-func (w *world) losing(d *device, happens func() error) error {
+// withDataLoss lets a device go on with less than it had. Before it, every undecided edit must be held by somebody.
+func (w *world) withDataLoss(d *device, inject func() error) error {
 	only, err := w.heldOnlyBy(d)
 	if err != nil {
 		return err
 	}
-	if w.orphans(d, only) {
-		w.note("%s keeps its disk: edits would be left of a record that only it can create", d.name)
+	if w.wouldOrphanEdits(d, only) {
+		w.tracef("%s keeps its disk: edits would be left of a record that only it can create", d.name)
 		return nil
 	}
-	w.network().hangUp(d)
-	clear(d.reached)
-	if err := errors.Join(w.forgetNumbers(d), happens()); err != nil {
+	w.network().disconnect(d)
+	clear(d.lastFrontiers)
+	if err := errors.Join(w.markNumbersLost(d), inject()); err != nil {
 		return err
 	}
 	for _, e := range only {
-		held, err := w.holds(d, e)
+		held, err := w.holdsEdit(d, e)
 		if err != nil {
 			return err
 		}
 		if !held {
-			w.note("%s was on %s only and may be lost", short(e.id), d.name)
+			w.tracef("%s was on %s only and may be lost", shortID(e.id), d.name)
 			w.tally["lost with its disk"]++
-			e.uncertain = true
-			enter(w.recovery.forgotten, e.record, e.number)
+			e.possiblyLost = true
+			addNumber(w.recovery.lostNumbers, e.record, e.number)
 		}
 	}
-	return w.watch(d)
+	return w.settleAndCheck(d)
 }
 
-// orphans reports whether edits that stay would wait for ever for one that would be lost: they change a record that it creates, or follow it in an incarnation.
-// Others hold them, or they are the device's own: these come back from its journal, and what it had of others does not, nor what a damaged journal lacks.
-func (w *world) orphans(d *device, lost []*written) bool {
-	return slices.ContainsFunc(lost, func(e *written) bool {
-		return slices.ContainsFunc(w.ledger.order, func(other *written) bool {
-			hangs := e.creates && other.record == e.record ||
+// wouldOrphanEdits reports whether surviving edits would wait forever for a lost one, because they modify a record that it creates or
+// follow it in an incarnation. Edits survive on other devices, and the device's own come back from its journal. What it held of other
+// devices does not come back, nor does what a damaged journal lacks.
+func (w *world) wouldOrphanEdits(d *device, lost []*savedEdit) bool {
+	return slices.ContainsFunc(lost, func(e *savedEdit) bool {
+		return slices.ContainsFunc(w.ledger.edits, func(other *savedEdit) bool {
+			depends := e.creates && other.record == e.record ||
 				other.space == e.space && other.id.Incarnation == e.id.Incarnation && other.id.Sequence > e.id.Sequence
-			return hangs && other != e && (!slices.Contains(lost, other) || other.by == d && (e.by != d || d.scarred))
+			return depends && other != e && (!slices.Contains(lost, other) || other.by == d && (e.by != d || d.journalDamaged))
 		})
 	})
 }
 
-// heldOnlyBy gives the edits that would go with a device.
-func (w *world) heldOnlyBy(d *device) ([]*written, error) {
-	var only []*written
-	for _, e := range w.ledger.order {
+// heldOnlyBy returns the edits that would be lost with a device.
+func (w *world) heldOnlyBy(d *device) ([]*savedEdit, error) {
+	var only []*savedEdit
+	for _, e := range w.ledger.edits {
 		here, elsewhere, outside := false, false, false
 		for _, other := range w.devices {
-			held, err := w.holds(other, e)
+			held, err := w.holdsEdit(other, e)
 			if err != nil {
 				return nil, err
 			}
-			here, elsewhere = here || held && other == d, elsewhere || held && other != d && other != w.outcast.device
-			outside = outside || held && other == w.outcast.device
+			here, elsewhere = here || held && other == d, elsewhere || held && other != d && other != w.revocation.device
+			outside = outside || held && other == w.revocation.device
 		}
 		switch {
 		case elsewhere:
 		case here:
 			only = append(only, e)
-		case !e.uncertain && !outside:
-			return nil, fmt.Errorf("nobody holds edit %s any more", short(e.id))
+		case !e.possiblyLost && !outside:
+			return nil, fmt.Errorf("nobody holds edit %s any more", shortID(e.id))
 		}
 	}
 	return only, nil
 }
 
-// holds reports whether a device has an edit in any form: tentative, decided or set aside.
-func (w *world) holds(d *device, e *written) (bool, error) {
+// holdsEdit reports whether a device has an edit in any form: tentative, decided or quarantined.
+func (w *world) holdsEdit(d *device, e *savedEdit) (bool, error) {
 	if held, found := d.store.PendingEdit(e.id); found && held.Sealed.Hash() == e.hash {
 		return true, nil
 	}
@@ -86,13 +88,13 @@ func (w *world) holds(d *device, e *written) (bool, error) {
 		return true, nil
 	}
 	if w.decided[e.hash] && d.store.CommittedSequence(e.space, e.id.Incarnation) >= e.id.Sequence {
-		return true, nil // what it decided was trimmed
+		return true, nil // The commit was trimmed.
 	}
 	if !w.cloned {
 		return false, nil
 	}
-	aside, err := d.store.Quarantine(w.ctx)
-	for _, q := range aside {
+	quarantined, err := d.store.Quarantine(w.ctx)
+	for _, q := range quarantined {
 		if q.Edit == e.id && q.Sealed.Hash() == e.hash {
 			return true, nil
 		}
@@ -100,24 +102,25 @@ func (w *world) holds(d *device, e *written) (bool, error) {
 	return false, err
 }
 
-// forgetful reports whether a device may lose what it holds. Which edit a clone offers again as which other one is told by its quarantine only, so clones keep
-// theirs. The members of a re-formed group have a log that does not reach back to the beginning: one that lost its data would have to be replaced.
-func (w *world) forgetful(d *device) bool {
-	return d.store != nil && d.ID() != w.twins && !(d.member != nil && d.member.first > 0)
+// mayLoseData reports whether the simulation may destroy a device's data. Clones keep theirs, because only their quarantine tells which
+// edit was resubmitted under which ID. So do members of a recovered Raft cluster: its log does not reach back to the beginning, so they
+// would have to be replaced.
+func (w *world) mayLoseData(d *device) bool {
+	return d.store != nil && d.ID() != w.clonedID && !(d.memberOf != nil && d.memberOf.first > 0)
 }
 
-// lost takes what went with a disk and never came back out of the ledger.
-func (w checker) lost(outcomes map[record.EditID]*record.Outcome) {
+// dropLostEdits removes from the ledger the edits and records that were lost with a disk and never came back.
+func (w checker) dropLostEdits(outcomes map[record.EditID]*record.Outcome) {
 	gone := map[record.ID]bool{}
-	kept := w.ledger.order[:0]
-	for _, e := range w.ledger.order {
-		if o := outcomes[e.id]; e.uncertain && !w.outcast.kept[e] && (o == nil || o.Hash != e.hash) {
+	kept := w.ledger.edits[:0]
+	for _, e := range w.ledger.edits {
+		if o := outcomes[e.id]; e.possiblyLost && !w.revocation.unsynced[e] && (o == nil || o.Hash != e.hash) {
 			gone[e.record] = gone[e.record] || e.creates
 			continue
 		}
 		kept = append(kept, e)
 	}
-	w.ledger.order = kept
+	w.ledger.edits = kept
 	for space, ids := range w.ledger.records {
 		var left []record.ID
 		for _, id := range ids {

@@ -10,28 +10,30 @@ import (
 	"holdfast/backend/engine/store"
 )
 
-// model says again, in other words than the product, what the fields of the records must hold: reckoned from the agreed edits and their results alone.
+// model is an independent reference implementation of the merge rules. It computes what each field must hold from the committed edits
+// and their results alone.
 type model struct {
-	sets        map[place][]claimant // of registers, texts and unique values
-	adds        map[place]map[string][]record.EditID
-	removed     map[place]map[tagging]bool
-	owner, step map[record.ID]string
+	sets          map[fieldKey][]assignment // of registers, texts and unique values
+	adds          map[fieldKey]map[string][]record.EditID
+	removed       map[fieldKey]map[setAddition]bool
+	owner, status map[record.ID]string
 }
 
-// place is a field of a record.
-type place struct {
+// fieldKey identifies a field of a record.
+type fieldKey struct {
 	record record.ID
 	field  string
 }
 
-// tagging is an element that an edit put into a set. Under one id two copies of a device may have put two: who saw one of them took out that one.
-type tagging struct {
+// setAddition is an element that an edit added to a set. Two clones may have added different elements under one edit ID, and a removal
+// affects only the one that its author saw.
+type setAddition struct {
 	edit record.EditID
 	tag  string
 }
 
-// claimant is an edit that gave a field a value.
-type claimant struct {
+// assignment is a value that an edit gave to a field.
+type assignment struct {
 	edit  record.EditID
 	value string
 	base  string
@@ -40,25 +42,25 @@ type claimant struct {
 
 func newModel() *model {
 	return &model{
-		sets: map[place][]claimant{}, adds: map[place]map[string][]record.EditID{}, removed: map[place]map[tagging]bool{},
-		owner: map[record.ID]string{}, step: map[record.ID]string{},
+		sets: map[fieldKey][]assignment{}, adds: map[fieldKey]map[string][]record.EditID{}, removed: map[fieldKey]map[setAddition]bool{},
+		owner: map[record.ID]string{}, status: map[record.ID]string{},
 	}
 }
 
-// checkModel holds a space's records against the model.
+// checkModel compares a space's records with the model.
 func (w checker) checkModel(n *device, space record.Space) error {
 	m := newModel()
-	history := w.history(space)
+	history := w.finalHistory(space)
 	for i := range history {
-		if err := m.take(&history[i], w.mover); err != nil {
+		if err := m.applyCommit(&history[i], w.mover); err != nil {
 			return fmt.Errorf("commit %d of %s: %w", i+1, space, err)
 		}
 	}
 	return m.compare(n)
 }
 
-// take lets a decided edit happen, unless it is of a ticket.
-func (m *model) take(c *store.Commit, others mover) error {
+// applyCommit applies a decided edit to the model, unless it is parked, poisoned or concerns a ticket.
+func (m *model) applyCommit(c *store.Commit, others ticketMover) error {
 	o := &record.Outcome{}
 	if err := record.Decode(c.Outcome, o); err != nil {
 		return err
@@ -82,10 +84,10 @@ func (m *model) take(c *store.Commit, others mover) error {
 }
 
 func (m *model) mutate(id record.EditID, u *record.Mutation) error {
-	at := place{u.Record, u.Field}
+	at := fieldKey{u.Record, u.Field}
 	switch u.Op {
 	case record.OpSet, record.OpText:
-		m.sets[at] = append(m.sets[at], claimant{id, u.Value.AsText(), u.Base.AsText(), u.Seen})
+		m.sets[at] = append(m.sets[at], assignment{id, u.Value.AsText(), u.Base.AsText(), u.Seen})
 	case record.OpAdd:
 		if m.adds[at] == nil {
 			m.adds[at] = map[string][]record.EditID{}
@@ -93,10 +95,10 @@ func (m *model) mutate(id record.EditID, u *record.Mutation) error {
 		m.adds[at][u.Value.AsText()] = append(m.adds[at][u.Value.AsText()], id)
 	case record.OpRemove:
 		if m.removed[at] == nil {
-			m.removed[at] = map[tagging]bool{}
+			m.removed[at] = map[setAddition]bool{}
 		}
 		for _, add := range u.Seen {
-			m.removed[at][tagging{add, u.Value.AsText()}] = true
+			m.removed[at][setAddition{add, u.Value.AsText()}] = true
 		}
 	case record.OpClaim:
 		if m.owner[u.Record] != u.Base.AsText() {
@@ -104,19 +106,19 @@ func (m *model) mutate(id record.EditID, u *record.Mutation) error {
 		}
 		m.owner[u.Record] = u.Value.AsText()
 	case record.OpTransition:
-		if !slices.Contains(steps[m.step[u.Record]], u.Value.AsText()) {
-			return fmt.Errorf("%s goes from %q to %q", u.Record, m.step[u.Record], u.Value.AsText())
+		if !slices.Contains(transitions[m.status[u.Record]], u.Value.AsText()) {
+			return fmt.Errorf("%s goes from %q to %q", u.Record, m.status[u.Record], u.Value.AsText())
 		}
-		m.step[u.Record] = u.Value.AsText()
+		m.status[u.Record] = u.Value.AsText()
 		for _, pair := range u.With {
-			at := place{u.Record, pair.Field}
-			m.sets[at] = append(m.sets[at], claimant{id, pair.Value.AsText(), "", u.Seen})
+			at := fieldKey{u.Record, pair.Field}
+			m.sets[at] = append(m.sets[at], assignment{id, pair.Value.AsText(), "", u.Seen})
 		}
 	}
 	return nil
 }
 
-// compare holds the committed records against the model.
+// compare compares a node's committed records with the model.
 func (m *model) compare(n *device) error {
 	for at, all := range m.sets {
 		s, err := n.store.Committed(at.record)
@@ -125,9 +127,9 @@ func (m *model) compare(n *device) error {
 		}
 		f := s.Fields[at.field]
 		if at.field == "urgent" {
-			continue // the rules set it too
+			continue // The rules also set this field.
 		}
-		if err := compareValues(f.Values, unseen(all), f.Rule == record.RuleText); err != nil {
+		if err := compareValues(f.Values, unsuperseded(all), f.Rule == record.RuleText); err != nil {
 			return fmt.Errorf("%s of %s: %w", at.field, at.record, err)
 		}
 	}
@@ -137,25 +139,26 @@ func (m *model) compare(n *device) error {
 			return fmt.Errorf("record %s is not there: %w", at.record, err)
 		}
 		for tag, adds := range tags {
-			want := slices.ContainsFunc(adds, func(add record.EditID) bool { return !m.removed[at][tagging{add, tag}] })
+			want := slices.ContainsFunc(adds, func(add record.EditID) bool { return !m.removed[at][setAddition{add, tag}] })
 			got := slices.ContainsFunc(s.Fields[at.field].Elements, func(e record.Element) bool { return e.Value.AsText() == tag })
 			if want != got {
 				return fmt.Errorf("%q is among the %s of %s: %v", tag, at.field, at.record, got)
 			}
 		}
 	}
-	return m.compareAgreed(n)
+	return m.compareOwnersAndStatuses(n)
 }
 
-// unseen gives the values that nobody who gave the field another one had seen.
-func unseen(all []claimant) []claimant {
-	return slices.DeleteFunc(slices.Clone(all), func(c claimant) bool {
-		return slices.ContainsFunc(all, func(other claimant) bool { return other.edit != c.edit && slices.Contains(other.seen, c.edit) })
+// unsuperseded returns the assignments that no other assignment to the field had seen.
+func unsuperseded(all []assignment) []assignment {
+	return slices.DeleteFunc(slices.Clone(all), func(c assignment) bool {
+		return slices.ContainsFunc(all, func(other assignment) bool { return other.edit != c.edit && slices.Contains(other.seen, c.edit) })
 	})
 }
 
-// compareValues wants a field to hold what nobody replaced, the latest first. A text may hold several of them in one, with every line that each brought.
-func compareValues(got []record.Held, want []claimant, text bool) error {
+// compareValues checks that a field holds exactly the values that nobody replaced, latest first. A text may merge several of them, with
+// every line that each added.
+func compareValues(got []record.Held, want []assignment, text bool) error {
 	for i := 1; i < len(got); i++ {
 		if a, b := got[i-1], got[i]; a.At < b.At || a.At == b.At && a.Edit.Compare(b.Edit) < 0 {
 			return fmt.Errorf("a value of %v stands before one of %v", a.At, b.At)
@@ -166,16 +169,16 @@ func compareValues(got []record.Held, want []claimant, text bool) error {
 	}
 	for _, c := range want {
 		if !slices.ContainsFunc(got, func(h record.Held) bool {
-			return h.Edit == c.edit && !text && h.Value.AsText() == c.value || text && brings(h, c)
+			return h.Edit == c.edit && !text && h.Value.AsText() == c.value || text && containsAddedLines(h, c)
 		}) {
-			return fmt.Errorf("the value of %s is gone, and nobody replaced it", short(c.edit))
+			return fmt.Errorf("the value of %s is gone, and nobody replaced it", shortID(c.edit))
 		}
 	}
 	return nil
 }
 
-// brings reports whether a text has every line that an edit brought.
-func brings(h record.Held, c claimant) bool {
+// containsAddedLines reports whether a text has every line that an edit added.
+func containsAddedLines(h record.Held, c assignment) bool {
 	if h.Edit != c.edit && !slices.Contains(h.Merged, c.edit) {
 		return false
 	}
@@ -188,8 +191,9 @@ func brings(h record.Held, c claimant) bool {
 	return true
 }
 
-func (m *model) compareAgreed(n *device) error {
-	for field, all := range map[string]map[record.ID]string{"owner": m.owner, "status": m.step} {
+// compareOwnersAndStatuses checks that these two fields each hold the one value that the leader decided.
+func (m *model) compareOwnersAndStatuses(n *device) error {
+	for field, all := range map[string]map[record.ID]string{"owner": m.owner, "status": m.status} {
 		for id, want := range all {
 			s, err := n.store.Committed(id)
 			if err != nil || s == nil {

@@ -9,11 +9,11 @@ import (
 	"holdfast/backend/engine/store"
 )
 
-// mover is the service desk whose tickets are moved from site to site. Replication knows none, so the tests hand in the real one. What it draws at random it
-// draws for itself.
-type mover interface {
+// ticketMover is the service desk whose tickets are moved between sites. Replication does not know the desk, so the tests supply the
+// real one. It has its own source of randomness.
+type ticketMover interface {
 	kinds() record.Catalogue
-	// concerns reports whether an edit is one of a ticket, or of what follows from moving one.
+	// concerns reports whether an edit modifies a ticket or follows from moving one.
 	concerns(*record.Edit) bool
 	ready(of *store.Store, committed record.Reader, e *record.Edit) bool
 	decide(
@@ -23,27 +23,28 @@ type mover interface {
 		e *record.Edit,
 		received clock.Stamp,
 	) (*record.Outcome, map[record.ID]*record.State, error)
-	// work lets people do something to tickets, perhaps.
-	work(*world) error
-	// tend lets a node propose what it owes to tickets that were moved, as whoever leads does, and reports whether that was anything.
-	tend(*world, *device) (bool, error)
-	// saved hears of each edit of a ticket that was saved.
-	saved(*written)
-	// check gives what does not hold of the tickets after healing.
-	check(w *world, n *device, outcomes map[record.EditID]*record.Outcome, told []string) error
+	// maybeEditTicket lets a user work on a ticket in some of the steps.
+	maybeEditTicket(*world) error
+	// proposeFollowUps lets a node propose the edits that moved tickets still need, as a leader does, and reports whether there were
+	// any.
+	proposeFollowUps(*world, *device) (bool, error)
+	// onSaved is called for each saved edit of a ticket.
+	onSaved(*savedEdit)
+	// check returns the violations of the ticket invariants after healing.
+	check(w *world, n *device, outcomes map[record.EditID]*record.Outcome, revocations []string) error
 }
 
-// Sites beside the one where all of the desktops but one are.
+// The additional sites of a run with ticket moves.
 const (
-	branch2 record.Space = "site/BER"
-	branch3 record.Space = "site/OSL"
+	secondSite record.Space = "site/BER"
+	thirdSite  record.Space = "site/OSL"
 )
 
-// moves lasts from the first step to the last.
-const moves = "moves"
+// movesEvent names a rare event that lasts for the whole run.
+const movesEvent = "moves"
 
-// move gives the run two more sites and people who move tickets between all three.
-func (w *world) move() error {
+// enableTicketMoves adds two sites, and users who move tickets between all three.
+func (w *world) enableTicketMoves() error {
 	w.moving = w.mover != nil
 	if !w.moving {
 		return nil
@@ -51,28 +52,28 @@ func (w *world) move() error {
 	for i, d := range w.devices {
 		switch {
 		case d.node || i == 0:
-			d.spaces = w.all()
+			d.spaces = w.allSpaces()
 		case len(d.spaces) == 1:
-			d.spaces = append(slices.Clone(d.spaces), branch2)
+			d.spaces = append(slices.Clone(d.spaces), secondSite)
 		default:
-			d.spaces = append(slices.Clone(d.spaces), branch3)
+			d.spaces = append(slices.Clone(d.spaces), thirdSite)
 		}
 	}
 	return nil
 }
 
-// all gives the spaces of a device that reads everything.
-func (w *world) all() []record.Space {
+// allSpaces returns the spaces of a device that reads everything.
+func (w *world) allSpaces() []record.Space {
 	if w.moving {
-		return append(slices.Clone(everything), branch2, branch3)
+		return append(slices.Clone(defaultSpaces), secondSite, thirdSite)
 	}
-	return everything
+	return defaultSpaces
 }
 
-// tend lets a node that leads do what follows from moves.
-func (w *world) tend(n *device) (wrote bool, err error) {
+// proposeMoveFollowUps lets a leading node propose the edits that follow from ticket moves.
+func (w *world) proposeMoveFollowUps(n *device) (wrote bool, err error) {
 	if !w.moving {
 		return false, nil
 	}
-	return w.mover.tend(w, n)
+	return w.mover.proposeFollowUps(w, n)
 }

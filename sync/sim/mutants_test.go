@@ -14,7 +14,7 @@ import (
 
 var mutantCount = flag.Int("mutants", 0, "how many mutants of the merge and apply code must be caught; -1: all")
 
-// mutant is a fault that somebody could make: in one file, one text instead of another.
+// mutant is a plausible bug: one text replaced by another in one file.
 type mutant struct {
 	name, file, text, instead string
 }
@@ -133,13 +133,14 @@ var mutants = []mutant{
 	},
 }
 
-// mutantSeeds is within how many seeds a mutant must be caught.
+// mutantSeeds is the number of seeds within which a mutant must be caught.
 const mutantSeeds = 100
 
-// caught is how a run says that something does not hold.
+// caught matches the line with which a run reports a violated invariant.
 var caught = regexp.MustCompile(`seed (\d+): .*`)
 
-// The checks must be able to fail: each fault, put into the real code, is found. It builds the simulation once for each, so it must be asked for.
+// TestMutants shows that the checks can fail, by injecting each bug into the real code. It builds the simulation once per mutant, so it
+// runs only with -mutants.
 func TestMutants(t *testing.T) {
 	root, err := filepath.Abs("../..")
 	if err != nil {
@@ -156,7 +157,7 @@ func TestMutants(t *testing.T) {
 		t.Run(m.name, func(t *testing.T) {
 			overlay := m.overlay(t, root)
 			if i >= asked {
-				return // its text must be there all the same
+				return // The mutant's text must still be in the source.
 			}
 			test := exec.CommandContext(
 				t.Context(),
@@ -183,7 +184,7 @@ func TestMutants(t *testing.T) {
 	}
 }
 
-// overlay writes the file that puts the mutant into a build, and fails where the code no longer reads as it expects.
+// overlay writes the build overlay that injects the mutant. It fails if the source no longer contains the expected text.
 func (m *mutant) overlay(t *testing.T, root string) string {
 	t.Helper()
 	path := filepath.Join(root, filepath.FromSlash(m.file))

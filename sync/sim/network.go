@@ -14,19 +14,19 @@ import (
 
 // link is a connection between two devices with a session at each end.
 type link struct {
-	ends     [2]*end
+	ends     [2]*endpoint
 	slow     bool
-	tampered bool // messages were lost, doubled or put in another order, which no honest connection does: at worst the session ends
+	tampered bool // messages were dropped, duplicated or reordered, unlike on a real connection, so the session may end
 }
 
-type end struct {
+type endpoint struct {
 	device  *device
 	session *session.Session
-	coming  [][]byte // frames on their way to this end, oldest first
+	inbox   [][]byte // frames in flight to this endpoint, oldest first
 	link    *link
 }
 
-func (e *end) other() *end {
+func (e *endpoint) peer() *endpoint {
 	if e.link.ends[0] == e {
 		return e.link.ends[1]
 	}
@@ -39,29 +39,30 @@ type network struct{ *world }
 // network returns the world's simulated network.
 func (w *world) network() network { return network{w} }
 
-func (w network) connectSome() error {
+func (w network) connectRandomPair() error {
 	a, b := pick(w.world, w.devices), pick(w.world, w.devices)
-	if a.ID() == b.ID() || w.apart[a] != w.apart[b] || w.linked(a, b) {
+	if a.ID() == b.ID() || w.partitionSide[a] != w.partitionSide[b] || w.areLinked(a, b) {
 		return nil
 	}
 	return w.connect(a, b)
 }
 
-func (w network) linked(a, b *device) bool {
+func (w network) areLinked(a, b *device) bool {
 	return slices.ContainsFunc(w.links, func(l *link) bool {
 		return l.ends[0].device == a && l.ends[1].device == b || l.ends[0].device == b && l.ends[1].device == a
 	})
 }
 
+// connect starts a session between two devices, unless one knows that the other is revoked.
 func (w network) connect(a, b *device) error {
-	if apart, err := w.estranged(a, b); err != nil || apart {
-		w.tally["refused an outcast"] += btoi(apart)
+	if refused, err := w.isEitherRevoked(a, b); err != nil || refused {
+		w.tally["refused an outcast"] += btoi(refused)
 		if err != nil {
 			return err
 		}
-		return w.told(a, b)
+		return w.wipeIfRequested(a, b)
 	}
-	w.note("%s and %s connect", a.name, b.name)
+	w.tracef("%s and %s connect", a.name, b.name)
 	var common []record.Space
 	for _, space := range a.spaces {
 		if slices.Contains(b.spaces, space) {
@@ -71,15 +72,15 @@ func (w network) connect(a, b *device) error {
 	var known [2]session.Generations
 	for i, d := range []*device{a, b} {
 		var err error
-		if known[i], err = w.generations(d); err != nil {
+		if known[i], err = w.sessionGenerations(d); err != nil {
 			return err
 		}
 	}
 	l := &link{slow: w.chance(15)}
 	for i, d := range []*device{a, b} {
-		l.ends[i] = &end{device: d, link: l}
+		l.ends[i] = &endpoint{device: d, link: l}
 		l.ends[i].session = session.New(session.Config{
-			Self: d.ID(), Peer: []*device{b, a}[i].ID(), Cluster: cluster, Spaces: common, CommitsFromRaft: d.group != nil, Generation: d.of(), Generations: known[i], Devices: d.roster,
+			Self: d.ID(), Peer: []*device{b, a}[i].ID(), Cluster: clusterName, Spaces: common, CommitsFromRaft: d.activeIn != nil, Generation: d.raftGeneration(), Generations: known[i], Devices: d.roster,
 			Snapshots: session.SnapshotsOf(d.store), SnapshotAbove: 1 + w.rand.Uint64N(20), Claims: d.claims,
 			Trusted: []*device{b, a}[i].node,
 		}, d.store)
@@ -91,14 +92,14 @@ func (w network) connect(a, b *device) error {
 	return nil
 }
 
-func (w network) send(from *end, messages []session.Message) {
-	to := from.other()
+func (w network) send(from *endpoint, messages []session.Message) {
+	to := from.peer()
 	for _, m := range messages {
 		frame, err := session.Encode(m)
 		if err != nil {
-			panic(err) // of a message that a session has just made
+			panic(err) // A session has just built this message, so it must encode.
 		}
-		to.coming = append(to.coming, frame)
+		to.inbox = append(to.inbox, frame)
 	}
 }
 
@@ -109,8 +110,8 @@ func (w network) cut(l *link) {
 	w.links = slices.DeleteFunc(w.links, func(other *link) bool { return other == l })
 }
 
-// hangUp cuts all of a device's links.
-func (w network) hangUp(d *device) {
+// disconnect cuts all of a device's links.
+func (w network) disconnect(d *device) {
 	for _, l := range slices.Clone(w.links) {
 		if l.ends[0].device == d || l.ends[1].device == d {
 			w.cut(l)
@@ -118,38 +119,38 @@ func (w network) hangUp(d *device) {
 	}
 }
 
-func (w network) cutOne() error {
+func (w network) cutRandomLink() error {
 	if len(w.links) > 0 {
 		l := pick(w.world, w.links)
-		w.note("%s and %s are cut", l.ends[0].device.name, l.ends[1].device.name)
+		w.tracef("%s and %s are cut", l.ends[0].device.name, l.ends[1].device.name)
 		w.cut(l)
 	}
 	return nil
 }
 
-// partition draws a new line between the devices, or takes it away.
+// partition splits the devices into two random sides, or removes the partition.
 func (w network) partition() error {
-	clear(w.apart)
+	clear(w.partitionSide)
 	if w.chance(50) {
 		for _, d := range w.devices {
-			w.apart[d] = w.chance(50)
+			w.partitionSide[d] = w.chance(50)
 		}
 	}
-	w.note("the network is parted anew")
+	w.tracef("the network is parted anew")
 	for _, l := range slices.Clone(w.links) {
-		if w.apart[l.ends[0].device] != w.apart[l.ends[1].device] {
+		if w.partitionSide[l.ends[0].device] != w.partitionSide[l.ends[1].device] {
 			w.cut(l)
 		}
 	}
 	return nil
 }
 
-// waiting gives the ends that frames are on their way to.
-func (w network) waiting() []*end {
-	var all []*end
+// endpointsWithFrames returns the endpoints that have frames in flight.
+func (w network) endpointsWithFrames() []*endpoint {
+	var all []*endpoint
 	for _, l := range w.links {
 		for _, e := range l.ends {
-			if len(e.coming) > 0 {
+			if len(e.inbox) > 0 {
 				all = append(all, e)
 			}
 		}
@@ -157,35 +158,37 @@ func (w network) waiting() []*end {
 	return all
 }
 
-// double lets a frame come twice.
-func (w network) double() error {
+// duplicateFrame makes a frame arrive twice.
+func (w network) duplicateFrame() error {
 	w.tamper("comes twice", func(frames [][]byte) [][]byte { return slices.Insert(frames, 0, frames[0]) })
 	return nil
 }
 
-// lose lets a frame get lost.
-func (w network) lose() error {
+// dropFrame discards a frame in flight.
+func (w network) dropFrame() error {
 	w.tamper("is lost", func(frames [][]byte) [][]byte { return slices.Delete(frames, 0, 1) })
 	return nil
 }
 
-// reorder lets a frame come after all that follow it.
-func (w network) reorder() error {
+// reorderFrame delays a frame until after all that follow it.
+func (w network) reorderFrame() error {
 	w.tamper("comes late", func(frames [][]byte) [][]byte { return append(frames[1:], frames[0]) })
 	return nil
 }
 
+// tamper modifies the frames in flight to a random endpoint.
 func (w network) tamper(how string, change func([][]byte) [][]byte) {
-	if all := w.waiting(); len(all) > 0 {
+	if all := w.endpointsWithFrames(); len(all) > 0 {
 		e := pick(w.world, all)
-		w.note("a message to %s %s", e.device.name, how)
-		e.coming, e.link.tampered = change(slices.Clone(e.coming)), true
+		w.tracef("a message to %s %s", e.device.name, how)
+		e.inbox, e.link.tampered = change(slices.Clone(e.inbox)), true
 	}
 }
 
+// deliverSome delivers up to six frames, and usually skips those on slow links.
 func (w network) deliverSome() error {
 	for range 1 + w.rand.IntN(6) {
-		all := w.waiting()
+		all := w.endpointsWithFrames()
 		if len(all) == 0 {
 			return nil
 		}
@@ -200,51 +203,51 @@ func (w network) deliverSome() error {
 	return nil
 }
 
-// deliver hands the next frame to an end.
-func (w network) deliver(e *end) error {
-	frame := e.coming[0]
-	e.coming = e.coming[1:]
+// deliver hands the next frame to an endpoint's session and sends the replies.
+func (w network) deliver(e *endpoint) error {
+	frame := e.inbox[0]
+	e.inbox = e.inbox[1:]
 	m, err := session.Decode(frame)
 	if err != nil {
 		return err
 	}
 	w.tally[strings.TrimPrefix(fmt.Sprintf("%T", m), "*session.")]++
-	if err := w.noteLeft(e.device); err != nil {
+	if err := w.expectFormerNumbers(e.device); err != nil {
 		return err
 	}
-	replaced := w.replacing(e.device, m)
+	replaced := w.detectReplacement(e.device, m)
 	answers, err := e.session.Step(w.ctx, m)
 	if replaced() {
 		w.tally["replaced"]++
 	}
-	w.note("%s -> %s  %s  %08x", e.other().device.name, e.device.name, describe(m), crc32.ChecksumIEEE(frame))
+	w.tracef("%s -> %s  %s  %08x", e.peer().device.name, e.device.name, describe(m), crc32.ChecksumIEEE(frame))
 	w.send(e, answers)
 	if err != nil {
-		w.note("%s ends the session: %s", e.device.name, fault.CodeOf(err))
-		if !w.excused(e, err) {
+		w.tracef("%s ends the session: %s", e.device.name, fault.CodeOf(err))
+		if !w.isExpectedError(e, err) {
 			return err
 		}
 	}
 	if e.session.Over() {
 		w.cut(e.link)
 	}
-	return errors.Join(w.follow(e.device), w.watch(e.device))
+	return errors.Join(w.followRecovery(e.device), w.settleAndCheck(e.device))
 }
 
-// excused reports whether what was done to an end explains that its session ends.
-func (w network) excused(e *end, err error) bool {
+// isExpectedError reports whether an injected fault explains the error that ended a session.
+func (w network) isExpectedError(e *endpoint, err error) bool {
 	switch {
 	case fault.Is(err, session.CodeViolation):
 		return e.link.tampered
 	case fault.Is(err, session.CodeGenerationBehind):
-		return w.recovery.begun() // one of them has just heard, or is about to
+		return w.recovery.hasHappened() // One of them has just learned of the recovery, or is about to.
 	case fault.Is(err, session.CodeFailure):
-		return e.other().device.disk.room > 0 // the other side failed, and does not say why
+		return e.peer().device.disk.limitedSpace > 0 // The other side failed and does not say why.
 	}
-	return w.tooFull(e.device, err)
+	return w.isExpectedDiskFull(e.device, err)
 }
 
-func (w network) pollOne() error { return w.poll(pick(w.world, w.devices)) }
+func (w network) pollRandomDevice() error { return w.poll(pick(w.world, w.devices)) }
 
 // poll tells a device's sessions that its replica may have changed.
 func (w network) poll(d *device) error {
@@ -255,7 +258,7 @@ func (w network) poll(d *device) error {
 			}
 			messages, err := e.session.Poll(w.ctx)
 			w.send(e, messages)
-			if err != nil && !w.excused(e, err) {
+			if err != nil && !w.isExpectedError(e, err) {
 				return err
 			}
 			if e.session.Over() {

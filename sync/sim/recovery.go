@@ -14,18 +14,19 @@ import (
 	"holdfast/sync/session/memory"
 )
 
-// When the majority of the nodes is gone for good, one replica is made the first node of a new generation, with all that it holds. The nodes of the group
-// before may be gone, or know nothing of it and go on until they hear.
+// raftCluster is one generation of Raft: a log that all its members share. When a majority of the nodes is permanently lost, one
+// replica becomes the first node of a new generation, with all that it holds. The earlier cluster's nodes may be gone, or may continue
+// until they learn of the recovery.
 
-// group is one incarnation of Raft: a log that all its members agree on.
-type group struct {
+// raftCluster is one incarnation of Raft: a log that all its members agree on.
+type raftCluster struct {
 	generation uint64
 	first      uint64 // the position before its first entry
 	log        []record.Entry
 }
 
-// next gives the entry after a position, if there is one.
-func (g *group) next(after uint64) (entry record.Entry, there bool, err error) {
+// entryAfter returns the entry after a position, if there is one.
+func (g *raftCluster) entryAfter(after uint64) (entry record.Entry, found bool, err error) {
 	if after < g.first {
 		return entry, false, fmt.Errorf("a member stands at %d, before its group's log begins at %d", after, g.first)
 	}
@@ -35,61 +36,62 @@ func (g *group) next(after uint64) (entry record.Entry, there bool, err error) {
 	return g.log[after-g.first], true, nil
 }
 
-// branch is a space's history as one generation has it.
+// branch identifies a space's history in one generation.
 type branch struct {
 	space      record.Space
 	generation uint64
 }
 
-// recovery is what a run knows of its cluster's re-formations.
+// recovery tracks the recoveries of the Raft cluster in a run.
 type recovery struct {
-	authority ed25519.PrivateKey
-	lineage   generation.Lineage
-	signed    [][]byte
-	numbers   map[record.ID]map[string]bool    // that records had on branches that were left behind
-	agreed    map[record.Space]record.Frontier // where the founder stood before it led alone
-	tail      map[record.Hash]bool             // the chain at the commits that only it had
-	forgotten map[record.ID]map[string]bool    // those that a device may have taken with it
+	authority       ed25519.PrivateKey
+	lineage         generation.Lineage
+	signed          [][]byte
+	formerNumbers   map[record.ID]map[string]bool    // the numbers that records had on abandoned branches
+	beforeIsolation map[record.Space]record.Frontier // the founder's frontiers before it led in isolation
+	tail            map[record.Hash]bool             // the chain hashes of the commits that only the founder had
+	lostNumbers     map[record.ID]map[string]bool    // former numbers that may have been lost with a device's data
 }
 
 func newRecovery(seed uint64) recovery {
-	return recovery{authority: memory.Key(fmt.Sprint("authority", seed)), numbers: map[record.ID]map[string]bool{}, forgotten: map[record.ID]map[string]bool{},
-		agreed: map[record.Space]record.Frontier{}, tail: map[record.Hash]bool{}}
+	return recovery{authority: memory.Key(fmt.Sprint("authority", seed)), formerNumbers: map[record.ID]map[string]bool{}, lostNumbers: map[record.ID]map[string]bool{},
+		beforeIsolation: map[record.Space]record.Frontier{}, tail: map[record.Hash]bool{}}
 }
 
-func (r *recovery) begun() bool { return len(r.signed) > 0 }
+func (r *recovery) hasHappened() bool { return len(r.signed) > 0 }
 
 func (r *recovery) verify(message, signature []byte) bool {
 	return ed25519.Verify(r.authority.Public().(ed25519.PublicKey), message, signature)
 }
 
-// current gives the group that counts.
-func (w *world) current() *group { return w.groups[len(w.groups)-1] }
+// currentCluster returns the newest Raft cluster.
+func (w *world) currentCluster() *raftCluster { return w.raftClusters[len(w.raftClusters)-1] }
 
-// leader gives the node that decides when everything is mended.
-func (w *world) leader() *device {
+// finalLeader returns the node that leads during healing.
+func (w *world) finalLeader() *device {
 	all := w.nodes()
-	return all[max(0, slices.IndexFunc(all, func(n *device) bool { return n.group == w.current() }))]
+	return all[max(0, slices.IndexFunc(all, func(n *device) bool { return n.activeIn == w.currentCluster() }))]
 }
 
-// history gives the commits of a space that count in the end.
-func (w *world) history(space record.Space) []store.Commit {
-	return w.archived[branch{space, w.leader().store.Frontier(space).Generation}]
+// finalHistory returns a space's commits in the final leader's generation.
+func (w *world) finalHistory(space record.Space) []store.Commit {
+	return w.archived[branch{space, w.finalLeader().store.Frontier(space).Generation}]
 }
 
-// reform makes a device the first node of a new generation, after some of the nodes were lost for good.
-func (w *world) reform() error {
+// recoverOnRandomDevice recovers the Raft cluster on a random device, if that device qualifies.
+func (w *world) recoverOnRandomDevice() error {
 	f := pick(w, w.devices)
-	if may, err := w.mayFound(f); err != nil || !may {
+	if may, err := w.canRecoverOn(f); err != nil || !may {
 		return err
 	}
-	return w.reformOn(f)
+	return w.recoverOn(f)
 }
 
-func (w *world) reformOn(f *device) error {
-	w.network().hangUp(f)
-	if f.group != nil { // what lies in its log beyond what it has applied
-		for range w.rand.IntN(len(f.group.log) + 1) {
+// recoverOn permanently loses some nodes and makes f the founder, the first node of a new generation. Another node may join later.
+func (w *world) recoverOn(f *device) error {
+	w.network().disconnect(f)
+	if f.activeIn != nil { // It may apply more of its log first.
+		for range w.rand.IntN(len(f.activeIn.log) + 1) {
 			if _, err := w.raft().applyNext(f); err != nil {
 				return err
 			}
@@ -97,44 +99,45 @@ func (w *world) reformOn(f *device) error {
 	}
 	for _, n := range w.nodes() {
 		if n != f && w.chance(50) {
-			if err := w.bury(n); err != nil {
+			if err := w.loseNode(n); err != nil {
 				return err
 			}
 		}
 	}
 	for _, d := range w.devices {
-		w.acquaint(d) // the records of devices are agreed long before
+		w.introduceAllDevices(d) // Device records are committed long before a recovery.
 	}
 	w.tally["re-formed"]++
-	statement, err := w.statement(f)
+	statement, err := w.buildStatement(f)
 	if err != nil {
 		return err
 	}
-	w.note("%s re-forms the group as generation %s", f.name, generation.Name(statement.Generation))
+	w.tracef("%s re-forms the group as generation %s", f.name, generation.Name(statement.Generation))
 	raw, err := statement.Sign(func(message []byte) []byte { return ed25519.Sign(w.recovery.authority, message) })
 	if err != nil {
 		return err
 	}
 	w.recovery.signed = append(w.recovery.signed, raw)
 	w.recovery.lineage, _ = w.recovery.lineage.With(&statement)
-	if err := w.found(f, &statement); err != nil {
+	if err := w.foundCluster(f, &statement); err != nil {
 		return err
 	}
 	if err := f.store.Close(); err != nil {
 		return err
 	}
-	if err := w.open(f); err != nil {
+	if err := w.openUndamaged(f); err != nil {
 		return err
 	}
 	if w.chance(40) {
-		w.later(5+w.rand.IntN(40), rarity{"join", 0, func(w *world) error { return w.join(f) }})
+		w.scheduleAfter(5+w.rand.IntN(40), rareEvent{"join", 0, func(w *world) error { return w.joinNewNode(f) }})
 	}
 	return nil
 }
 
-// mayFound reports whether the group can be begun anew on a device without that others would have to keep what they no longer hold one by one.
-func (w *world) mayFound(f *device) (bool, error) {
-	if f.disk.room > 0 || !w.forgetful(f) || f == w.outcast.device || w.recovery.begun() {
+// canRecoverOn reports whether a device may found a new generation. It may not if another device has trimmed commits that the founder
+// lacks, because these could not be resubmitted.
+func (w *world) canRecoverOn(f *device) (bool, error) {
+	if f.disk.limitedSpace > 0 || !w.mayLoseData(f) || f == w.revocation.device || w.recovery.hasHappened() {
 		return false, nil
 	}
 	for _, d := range w.devices {
@@ -148,30 +151,30 @@ func (w *world) mayFound(f *device) (bool, error) {
 	return true, nil
 }
 
-// bury loses a node for good, unless others would wait for what only it holds.
-func (w *world) bury(n *device) error {
+// loseNode removes a node permanently, unless other edits would wait for those that only it holds.
+func (w *world) loseNode(n *device) error {
 	only, err := w.heldOnlyBy(n)
-	if err != nil || w.orphans(n, only) {
+	if err != nil || w.wouldOrphanEdits(n, only) {
 		return err
 	}
-	w.note("%s is lost for good", n.name)
+	w.tracef("%s is lost for good", n.name)
 	w.tally["lost for good"]++
 	for _, e := range only {
-		e.uncertain = true
+		e.possiblyLost = true
 	}
-	w.network().hangUp(n)
+	w.network().disconnect(n)
 	n.gone = true
 	w.devices = slices.DeleteFunc(w.devices, func(d *device) bool { return d == n })
 	return n.store.Close()
 }
 
-// statement says where the new generation goes on.
-func (w *world) statement(f *device) (generation.Statement, error) {
-	s := generation.Statement{Cluster: cluster, Founder: f.ID(), Begun: w.now.Unix()}
+// buildStatement returns the recovery statement, which says where the new generation starts in each space.
+func (w *world) buildStatement(f *device) (generation.Statement, error) {
+	s := generation.Statement{Cluster: clusterName, Founder: f.ID(), Begun: w.now.Unix()}
 	newest := uint64(1)
 	for _, front := range f.store.Frontiers() {
 		newest = max(newest, front.Generation)
-		tail, err := w.tailOf(f, front.Space)
+		tail, err := w.isolatedTail(f, front.Space)
 		if err != nil {
 			return s, err
 		}
@@ -186,12 +189,12 @@ func (w *world) statement(f *device) (generation.Statement, error) {
 	return s, nil
 }
 
-// found makes the device the one member of the new group. Its store goes on counting where it stands.
-func (w *world) found(f *device, s *generation.Statement) error {
+// foundCluster makes the device the only member of the new Raft cluster. The log continues from its store's Raft position.
+func (w *world) foundCluster(f *device, s *generation.Statement) error {
 	if err := f.store.AbandonImports(w.ctx); err != nil {
 		return err
 	}
-	g := &group{generation: s.Generation}
+	g := &raftCluster{generation: s.Generation}
 	at := f.store.RaftPosition()
 	if at.Index == 0 && len(s.Bases) > 0 {
 		at = store.RaftPosition{Index: 1, Term: 1}
@@ -201,20 +204,20 @@ func (w *world) found(f *device, s *generation.Statement) error {
 	}
 	g.first = at.Index
 	for _, b := range s.Bases {
-		if err := w.goOnWith(f, &b, s.Generation); err != nil {
+		if err := w.archiveBase(f, &b, s.Generation); err != nil {
 			return err
 		}
 	}
-	w.groups = append(w.groups, g)
-	f.node, f.member, f.spaces = true, g, w.all()
+	w.raftClusters = append(w.raftClusters, g)
+	f.node, f.memberOf, f.spaces = true, g, w.allSpaces()
 	return nil
 }
 
-// goOnWith puts down what the new generation goes on from in a space.
-func (w *world) goOnWith(f *device, b *generation.Base, number uint64) error {
+// archiveBase records the history from which the new generation starts in a space.
+func (w *world) archiveBase(f *device, b *generation.Base, number uint64) error {
 	agreed := b.Commit - uint64(len(b.Tail))
 	if len(b.Tail) == 0 {
-		if err := w.archive(f, b.Space); err != nil {
+		if err := w.archiveCommits(f, b.Space); err != nil {
 			return err
 		}
 	}
@@ -226,86 +229,88 @@ func (w *world) goOnWith(f *device, b *generation.Base, number uint64) error {
 	return err
 }
 
-// join takes a new node into the group: with the whole state of one that is a member.
-func (w *world) join(from *device) (err error) {
-	if from.disk.room > 0 {
+// joinNewNode adds a node to the Raft cluster, with a full snapshot from a member.
+func (w *world) joinNewNode(from *device) (err error) {
+	if from.disk.limitedSpace > 0 {
 		return nil
 	}
-	if err := w.add(fmt.Sprint("N", len(w.devices)+1, "'"), true, w.all()); err != nil {
+	if err := w.addDevice(fmt.Sprint("N", len(w.devices)+1, "'"), true, w.allSpaces()); err != nil {
 		return err
 	}
 	n := w.devices[len(w.devices)-1]
-	w.note("%s joins the group with what %s has", n.name, from.name)
-	whole, err := from.store.Snapshot(w.ctx)
+	w.tracef("%s joins the group with what %s has", n.name, from.name)
+	snapshot, err := from.store.Snapshot(w.ctx)
 	if err != nil {
 		return err
 	}
-	defer whole.Close()
-	if err := restoreFrom(w, n, whole); err != nil {
+	defer snapshot.Close()
+	if err := restoreFrom(w, n, snapshot); err != nil {
 		return err
 	}
-	n.member, n.book = from.member, nil
-	return errors.Join(w.follow(n), w.watch(n))
+	n.memberOf, n.book = from.memberOf, nil
+	return errors.Join(w.followRecovery(n), w.settleAndCheck(n))
 }
 
-// learned gives what a device knows of recoveries. The founder and who joins after it were told when they became nodes, and keep that outside of their store.
-func (w *world) learned(d *device) (*generation.Book, error) {
+// generationBook returns what a device knows of recoveries. The founder and later members learned of theirs on becoming nodes, and keep
+// that outside the store.
+func (w *world) generationBook(d *device) (*generation.Book, error) {
 	if d.book != nil {
 		return d.book, nil
 	}
-	book, err := generation.OpenBook(d.store, cluster, w.recovery.verify, nil)
-	if err == nil && d.member != nil && d.member == w.current() {
+	book, err := generation.OpenBook(d.store, clusterName, w.recovery.verify, nil)
+	if err == nil && d.memberOf != nil && d.memberOf == w.currentCluster() {
 		err = book.Learn(w.ctx, w.recovery.signed)
 	}
 	d.book = book
 	return book, err
 }
 
-// generations gives what a session asks about recoveries.
-func (w *world) generations(d *device) (session.Generations, error) {
-	if !w.recovery.begun() {
+// sessionGenerations returns the device's knowledge of recoveries for a session, or nil before any recovery.
+func (w *world) sessionGenerations(d *device) (session.Generations, error) {
+	if !w.recovery.hasHappened() {
 		return nil, nil
 	}
-	return w.learned(d)
+	return w.generationBook(d)
 }
 
-// follow lets a device act on what it knows of recoveries: a node of the group before stands down, and all talks begin anew.
-func (w *world) follow(d *device) error {
-	d.group = d.member
-	if !w.recovery.begun() {
+// followRecovery lets a device act on a recovery that it has learned of: a node of the earlier Raft cluster steps down, and all
+// sessions end.
+func (w *world) followRecovery(d *device) error {
+	d.activeIn = d.memberOf
+	if !w.recovery.hasHappened() {
 		return nil
 	}
-	book, err := w.learned(d)
+	book, err := w.generationBook(d)
 	if err != nil {
 		return err
 	}
 	knows := book.Generation()
-	if d.group != nil && knows > d.group.generation {
-		d.group = nil
+	if d.activeIn != nil && knows > d.activeIn.generation {
+		d.activeIn = nil
 	}
-	if knows == d.knows {
+	if knows == d.knownGeneration {
 		return nil
 	}
-	d.knows = knows
-	if d.member != nil && d.group == nil {
-		w.note("%s stands down", d.name)
+	d.knownGeneration = knows
+	if d.memberOf != nil && d.activeIn == nil {
+		w.tracef("%s stands down", d.name)
 		w.tally["fenced"]++
 	}
-	w.network().hangUp(d)
+	w.network().disconnect(d)
 	return nil
 }
 
-// noteLeft remembers the numbers that records have on a device whose commits are about to be taken back.
-func (w *world) noteLeft(d *device) error {
-	if w.outcast.device == d { // who is shut out may never get to say
+// expectFormerNumbers remembers the numbers that records have on a device whose commits are about to be withdrawn.
+func (w *world) expectFormerNumbers(d *device) error {
+	if w.revocation.device == d { // A revoked device may never get to report them.
 		return nil
 	}
-	return w.leftNumbers(d, w.recovery.numbers)
+	return w.collectAbandonedNumbers(d, w.recovery.formerNumbers)
 }
 
-// leftNumbers enters the numbers of a device's commits that a recovery has left behind.
-func (w *world) leftNumbers(d *device, into map[record.ID]map[string]bool) error {
-	if !w.recovery.begun() {
+// collectAbandonedNumbers adds the record numbers in a device's commits that a recovery has abandoned.
+func (w *world) collectAbandonedNumbers(d *device, into map[record.ID]map[string]bool) error {
+	if !w.recovery.hasHappened() {
 		return nil
 	}
 	for _, space := range d.spaces {
@@ -323,45 +328,45 @@ func (w *world) leftNumbers(d *device, into map[record.ID]map[string]bool) error
 			if err := record.Decode(commits[i].Outcome, &o); err != nil {
 				return err
 			}
-			numbersOf(&o, into)
+			addAssignedNumbers(&o, into)
 		}
 	}
 	return nil
 }
 
-func enter(numbers map[record.ID]map[string]bool, of record.ID, number string) {
+func addNumber(numbers map[record.ID]map[string]bool, of record.ID, number string) {
 	if numbers[of] == nil {
 		numbers[of] = map[string]bool{}
 	}
 	numbers[of][number] = true
 }
 
-// forgetNumbers notes what goes with a device that loses its data: numbers that it has not got to keep elsewhere, from commits that it has taken back or was
-// about to.
-func (w *world) forgetNumbers(d *device) error {
-	if !w.recovery.begun() {
+// markNumbersLost notes the former numbers that are lost with a device's data: those of commits that it has withdrawn, or was about to,
+// and has not saved elsewhere.
+func (w *world) markNumbersLost(d *device) error {
+	if !w.recovery.hasHappened() {
 		return nil
 	}
 	numbers, err := d.store.WithdrawnNumbers()
 	for _, was := range numbers {
-		enter(w.recovery.forgotten, was.Record, was.Number)
+		addNumber(w.recovery.lostNumbers, was.Record, was.Number)
 	}
-	return errors.Join(err, w.leftNumbers(d, w.recovery.forgotten))
+	return errors.Join(err, w.collectAbandonedNumbers(d, w.recovery.lostNumbers))
 }
 
-func numbersOf(o *record.Outcome, into map[record.ID]map[string]bool) {
+func addAssignedNumbers(o *record.Outcome, into map[record.ID]map[string]bool) {
 	for i := range o.Writes {
 		write := &o.Writes[i]
 		if write.Field != record.FieldNumber || write.State == nil || len(write.State.Values) == 0 {
 			continue
 		}
-		enter(into, write.Record, write.State.Values[0].Value.AsText())
+		addNumber(into, write.Record, write.State.Values[0].Value.AsText())
 	}
 }
 
-// keepNumbers lets a device keep the numbers that records had before their commits were taken back, as soon as they have one again.
-func (w *world) keepNumbers(d *device) error {
-	if !w.recovery.begun() {
+// saveFormerNumbers lets a device save the numbers that records had before their commits were withdrawn, once they have a number again.
+func (w *world) saveFormerNumbers(d *device) error {
+	if !w.recovery.hasHappened() {
 		return nil
 	}
 	numbers, err := d.store.WithdrawnNumbers()
@@ -377,7 +382,7 @@ func (w *world) keepNumbers(d *device) error {
 			continue
 		}
 		if s.Shown(record.FieldNumber).AsText() != was.Number {
-			entry := &written{record: was.Record, op: record.OpAdd, field: record.FieldFormerNumbers, number: was.Number}
+			entry := &savedEdit{record: was.Record, op: record.OpAdd, field: record.FieldFormerNumbers, number: was.Number}
 			err = w.users().save(d, entry, record.Draft{Space: s.Space, Author: d.person, Action: "recover", Mutations: []record.Mutation{
 				{Op: record.OpAdd, Record: was.Record, Field: record.FieldFormerNumbers, Value: record.Text(was.Number)},
 			}})
@@ -390,26 +395,26 @@ func (w *world) keepNumbers(d *device) error {
 	return nil
 }
 
-// keepAllNumbers does so on every device, and reports whether any of them wrote.
-func (w *world) keepAllNumbers() (bool, error) {
+// saveAllFormerNumbers calls saveFormerNumbers on every device, and reports whether any saved an edit.
+func (w *world) saveAllFormerNumbers() (bool, error) {
 	before := w.tally["former number"]
 	for _, d := range w.devices {
-		if err := w.keepNumbers(d); err != nil {
+		if err := w.saveFormerNumbers(d); err != nil {
 			return false, err
 		}
 	}
 	return w.tally["former number"] > before, nil
 }
 
-// checkFormer wants records to be found by every number that somebody saw.
-func (w checker) checkFormer(n *device, space record.Space) error {
+// checkFormerNumbers checks that each record can be found by every number that a user saw.
+func (w checker) checkFormerNumbers(n *device, space record.Space) error {
 	for _, id := range w.ledger.records[space] {
 		s, err := n.store.Committed(id)
 		if err != nil || s == nil {
 			return fmt.Errorf("record %s is not there: %w", id, err)
 		}
-		for number := range w.recovery.numbers[id] {
-			if w.recovery.forgotten[id][number] {
+		for number := range w.recovery.formerNumbers[id] {
+			if w.recovery.lostNumbers[id][number] {
 				continue
 			}
 			is := func(e record.Element) bool { return e.Value.AsText() == number }
@@ -421,18 +426,18 @@ func (w checker) checkFormer(n *device, space record.Space) error {
 	return nil
 }
 
-// of gives the generation of a device's group.
-func (d *device) of() uint64 {
-	if d.group == nil {
+// raftGeneration returns the generation of the Raft cluster in which the device is active, or 0.
+func (d *device) raftGeneration() uint64 {
+	if d.activeIn == nil {
 		return 0
 	}
-	return d.group.generation
+	return d.activeIn.generation
 }
 
-// restoreFrom makes a device's store what a snapshot says.
-func restoreFrom(w *world, n *device, whole *store.Snapshot) error {
+// restoreFrom replaces the contents of a device's store with a snapshot.
+func restoreFrom(w *world, n *device, snapshot *store.Snapshot) error {
 	var raw bytes.Buffer
-	if _, err := whole.WriteTo(&raw); err != nil {
+	if _, err := snapshot.WriteTo(&raw); err != nil {
 		return err
 	}
 	return n.store.Restore(w.ctx, &raw)

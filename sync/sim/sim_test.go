@@ -21,8 +21,8 @@ var (
 	one       = flag.Uint64("seed", 0, "run this seed only")
 )
 
-// happenings are what a fair number of seeds must have brought about, or the simulation has gone blind.
-var happenings = []string{
+// expectedEvents must each occur in a fair number of seeds, or the simulation no longer tests them.
+var expectedEvents = []string{
 	"crash",
 	"restart",
 	"partition",
@@ -55,8 +55,8 @@ var happenings = []string{
 	"lost with its disk",
 }
 
-// rareHappenings are what many seeds must have brought about.
-var rareHappenings = []string{
+// expectedRareEvents must each occur in a run of many seeds.
+var expectedRareEvents = []string{
 	"re-formed",
 	"fenced",
 	"former number",
@@ -85,7 +85,7 @@ var rareHappenings = []string{
 	"agreed otherwise",
 }
 
-// manySeeds are enough for rareHappenings.
+// manySeeds is enough seeds for expectedRareEvents.
 const manySeeds = 200
 
 func TestSeeds(t *testing.T) {
@@ -119,9 +119,9 @@ func TestSeeds(t *testing.T) {
 	if t.Failed() || to-from < 11 {
 		return
 	}
-	wanted := happenings
+	wanted := expectedEvents
 	if to-from+1 >= manySeeds {
-		wanted = slices.Concat(happenings, rareHappenings)
+		wanted = slices.Concat(expectedEvents, expectedRareEvents)
 	}
 	for _, what := range wanted {
 		if total[what] == 0 {
@@ -132,7 +132,7 @@ func TestSeeds(t *testing.T) {
 
 func run(t *testing.T, cfg Config) Report {
 	t.Helper()
-	cfg.Dir, cfg.mover = t.TempDir(), newTickets(t, cfg.Seed)
+	cfg.Dir, cfg.mover = t.TempDir(), newTicketDesk(t, cfg.Seed)
 	report, err := Run(t.Context(), cfg)
 	if err != nil {
 		t.Fatal(err)
@@ -140,7 +140,7 @@ func run(t *testing.T, cfg Config) Report {
 	return report
 }
 
-// A replay must show what happened the first time.
+// Replaying a seed must reproduce the first run exactly.
 func TestASeedRunsTheSameWayAgain(t *testing.T) {
 	for seed := *first; seed < *first+uint64(*twice); seed++ {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {

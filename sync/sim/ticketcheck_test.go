@@ -12,17 +12,18 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// check is mover's: each ticket is at one site in the end and found from every other one where it was, and what anybody said of it is there.
-func (t *tickets) check(w *world, n *device, outcomes map[record.EditID]*record.Outcome, told []string) error {
+// check implements ticketMover. Each ticket must end up at one site, be reachable from every site that it left, and keep all its
+// comments.
+func (t *ticketDesk) check(w *world, n *device, outcomes map[record.EditID]*record.Outcome, revocations []string) error {
 	var all []error
 	reached := map[record.ID]bool{}
-	for _, e := range w.ledger.order {
-		if e.ticket && e.creates && e.op == opTicket && !w.outcast.barren[e.record] && !w.outcast.kept[e] {
-			all = append(all, t.checkWay(w, n, e.record, reached))
+	for _, e := range w.ledger.edits {
+		if e.ticket && e.creates && e.op == opTicket && !w.revocation.uncreated[e.record] && !w.revocation.unsynced[e] {
+			all = append(all, t.checkMoveChain(w, n, e.record, reached))
 		}
 	}
-	for _, id := range t.orphans(w, n) {
-		all = append(all, t.checkWay(w, n, id, reached))
+	for _, id := range t.orphanedTickets(w, n) {
+		all = append(all, t.checkMoveChain(w, n, id, reached))
 	}
 	counts := map[record.Space]int{}
 	var numbers []string
@@ -46,18 +47,18 @@ func (t *tickets) check(w *world, n *device, outcomes map[record.EditID]*record.
 			}
 		}
 	}
-	for _, e := range w.ledger.order {
+	for _, e := range w.ledger.edits {
 		if e.ticket {
-			all = append(all, t.checkEdit(w, n, e, outcomes, told))
+			all = append(all, t.checkEdit(w, n, e, outcomes, revocations))
 		}
 	}
 	return errors.Join(all...)
 }
 
-// orphans gives the tickets that came from a site where they were lost with all who held them.
-func (*tickets) orphans(w *world, n *device) (ids []record.ID) {
-	_ = n.store.EachView(w.ctx, func(s *record.State) error { // who goes through them all next tells what goes wrong
-		if from, _ := sitemove.MovedFrom(s); w.recovery.begun() && from != (record.ID{}) {
+// orphanedTickets returns the tickets whose original at the previous site was lost with every device that held it.
+func (*ticketDesk) orphanedTickets(w *world, n *device) (ids []record.ID) {
+	_ = n.store.EachView(w.ctx, func(s *record.State) error { // The caller's next pass over the views reports any error.
+		if from, _ := sitemove.MovedFrom(s); w.recovery.hasHappened() && from != (record.ID{}) {
 			if old, err := n.store.Committed(from); err == nil && old == nil {
 				ids = append(ids, s.ID)
 			}
@@ -67,8 +68,8 @@ func (*tickets) orphans(w *world, n *device) (ids []record.ID) {
 	return ids
 }
 
-// checkWay follows a ticket from where it was made to where it is.
-func (t *tickets) checkWay(w *world, n *device, id record.ID, reached map[record.ID]bool) error {
+// checkMoveChain follows a ticket from the site that created it to its current site.
+func (t *ticketDesk) checkMoveChain(w *world, n *device, id record.ID, reached map[record.ID]bool) error {
 	s, err := n.store.Committed(id)
 	if err != nil || s == nil {
 		return fmt.Errorf("ticket %s is not there: %w", id, err)
@@ -92,23 +93,23 @@ func (t *tickets) checkWay(w *world, n *device, id record.ID, reached map[record
 	return nil
 }
 
-// bears reports whether a ticket is found by a number.
-func bears(s *record.State, number string) bool {
+// hasNumber reports whether a ticket can be found by a number.
+func hasNumber(s *record.State, number string) bool {
 	is := func(e record.Element) bool { return e.Value.AsText() == number }
 	return s.Shown(trait.FieldNumber).AsText() == number || slices.ContainsFunc(s.Fields[record.FieldFormerNumbers].Elements, is)
 }
 
-// checkMoved holds a ticket at its new site against what stays behind.
-func (t *tickets) checkMoved(w *world, old, here *record.State) error {
+// checkMoved compares a ticket at its new site with the record left at the old one.
+func (t *ticketDesk) checkMoved(w *world, old, here *record.State) error {
 	from, site := sitemove.MovedFrom(here)
 	if from != old.ID || site != old.Space.Site() || here.Space != record.SiteSpace(sitemove.MovedTo(old)) || here.Kind != old.Kind {
 		return fmt.Errorf("ticket %s of %s says that it came from %s of %q", here.ID, here.Space, from, site)
 	}
-	if as := old.Shown(sitemove.FieldMovedAs).AsText(); as == "" || !bears(here, as) {
+	if as := old.Shown(sitemove.FieldMovedAs).AsText(); as == "" || !hasNumber(here, as) {
 		return fmt.Errorf("ticket %s points to %q, where it is %s", old.ID, as, here.Shown(trait.FieldNumber).AsText())
 	}
 	for _, number := range []string{old.Shown(trait.FieldNumber).AsText(), desk.Provisional(ticket.Kinds(), old)} {
-		if !bears(here, number) && !w.recovery.begun() { // its number may be another one since
+		if !hasNumber(here, number) && !w.recovery.hasHappened() { // A recovery may have renumbered it.
 			return fmt.Errorf("ticket %s is not found by %s, which it was before", here.ID, number)
 		}
 	}
@@ -119,7 +120,7 @@ func (t *tickets) checkMoved(w *world, old, here *record.State) error {
 				return fmt.Errorf("the entry %s of the %s of %s has not followed it to %s", item.ID, name, old.ID, here.ID)
 			}
 			if got := here.Fields[name].Items[at]; !got.Value.Equal(item.Value) || got.Author != item.Author ||
-				got.When() != item.When() && !w.recovery.begun() { // which decides on what was said anew, by its own clock
+				got.When() != item.When() && !w.recovery.hasHappened() { // A recovery decides comments again, by its own clock.
 				return fmt.Errorf("the entry %s of %s is %+v at %s and was %+v", item.ID, old.ID, got, here.ID, item)
 			}
 		}
@@ -127,37 +128,37 @@ func (t *tickets) checkMoved(w *world, old, here *record.State) error {
 	return nil
 }
 
-// notSent is why a ticket does not arrive whose move was not agreed in the end.
-const notSent = "not_sent"
+// reasonNotSent is why a ticket's arrival is refused when its move was not committed in the end.
+const reasonNotSent = "not_sent"
 
-// mayPark are the reasons for which a change of a ticket may wait for its author.
-var mayPark = []string{string(desk.ReasonMoved), "transition_refused", "field_missing", "not_your_site", record.ReasonClaimed}
+// allowedParkReasons are the reasons for which an edit of a ticket may be parked.
+var allowedParkReasons = []string{string(desk.ReasonMoved), "transition_refused", "field_missing", "not_your_site", record.ReasonClaimed}
 
-// checkEdit looks for everything that somebody typed in one edit of a ticket.
-func (t *tickets) checkEdit(w *world, n *device, e *written, outcomes map[record.EditID]*record.Outcome, told []string) error {
-	if w.outcast.kept[e] {
+// checkEdit checks that everything a user typed in one edit of a ticket can still be found.
+func (t *ticketDesk) checkEdit(w *world, n *device, e *savedEdit, outcomes map[record.EditID]*record.Outcome, revocations []string) error {
+	if w.revocation.unsynced[e] {
 		return nil
 	}
-	o, err := w.checker().fate(e, outcomes)
+	o, err := w.checker().finalOutcome(e, outcomes)
 	if err != nil {
 		return err
 	}
-	if done, err := w.checker().checkOutcast(n, e, o, told); done || err != nil {
+	if done, err := w.checker().checkRevokedEdit(n, e, o, revocations); done || err != nil {
 		return err
 	}
 	if o == nil {
-		return fmt.Errorf("edit %s has no outcome", short(e.id))
+		return fmt.Errorf("edit %s has no outcome", shortID(e.id))
 	}
 	system := e.op != opTicket && e.number == ""
 	if o.Result == record.Parked {
 		w.tally["moves: parked as "+o.Reason.Code]++
-		found, err := w.checker().reviewable(n, o)
-		undone := w.recovery.begun() && (o.Reason.Code == notSent && e.op == desk.ActionArrive || o.Reason.Code == record.ReasonUnknown && !system)
-		if !undone && (system || !slices.Contains(mayPark, o.Reason.Code)) || !found || err != nil {
-			return fmt.Errorf("edit %s (%s %s) is parked for %+v, to be found %v: %w", short(e.id), e.op, e.field, o.Reason, found, err)
+		found, err := w.checker().isListedForReview(n, o)
+		undone := w.recovery.hasHappened() && (o.Reason.Code == reasonNotSent && e.op == desk.ActionArrive || o.Reason.Code == record.ReasonUnknown && !system)
+		if !undone && (system || !slices.Contains(allowedParkReasons, o.Reason.Code)) || !found || err != nil {
+			return fmt.Errorf("edit %s (%s %s) is parked for %+v, to be found %v: %w", shortID(e.id), e.op, e.field, o.Reason, found, err)
 		}
 		if undone {
-			return nil // a recovery took the move back, and with it the ticket that it made
+			return nil // A recovery undid the move, and with it the ticket that the move created.
 		}
 	}
 	if system || o.Result == record.Poison {
@@ -165,18 +166,18 @@ func (t *tickets) checkEdit(w *world, n *device, e *written, outcomes map[record
 	}
 	s, err := n.store.Committed(e.record)
 	if err != nil || s == nil {
-		return fmt.Errorf("the ticket of edit %s is not there: %w", short(e.id), err)
+		return fmt.Errorf("the ticket of edit %s is not there: %w", shortID(e.id), err)
 	}
 	said := slices.Concat(s.Fields[trait.FieldReplies].Items, s.Fields[trait.FieldNotes].Items)
 	if e.comment != (record.ID{}) && !slices.ContainsFunc(said, func(i record.Item) bool { return i.ID == e.comment }) {
-		return fmt.Errorf("what was said in edit %s (%s) is not there", short(e.id), o.Result)
+		return fmt.Errorf("what was said in edit %s (%s) is not there", shortID(e.id), o.Result)
 	}
 	if len(e.value) == 0 {
 		return nil
 	}
-	found, err := w.checker().findable(n, e, o)
+	found, err := w.checker().isValueFindable(n, e, o)
 	if err == nil && !found {
-		err = fmt.Errorf("the value %q of edit %s (%s) cannot be found", e.value.AsText(), short(e.id), o.Result)
+		err = fmt.Errorf("the value %q of edit %s (%s) cannot be found", e.value.AsText(), shortID(e.id), o.Result)
 	}
 	return err
 }

@@ -23,18 +23,19 @@ import (
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
-// tickets is the real service desk as a mover: its rules decide on the simulation's tickets, and what it owes is what its own leaders propose.
-type tickets struct {
-	rules   *desk.Rulebook
-	rand    *rand.Rand
-	devices map[record.ID]*record.State // what the organisation knows of each device and of the person who works on it, who share an id here
-	known   map[record.ID]bool          // the tickets
-	order   []*written                  // what makes them, oldest first
+// ticketDesk adapts the real service desk to ticketMover. Its rules decide the simulation's ticket edits, and its follow-up edits are
+// those that real leaders propose.
+type ticketDesk struct {
+	rules     *desk.Rulebook
+	rand      *rand.Rand
+	devices   map[record.ID]*record.State // the organisation's record of each device and its user, who share an ID here
+	known     map[record.ID]bool          // the IDs of all tickets
+	creations []*savedEdit                // the edits that create them, oldest first
 }
 
-var _ mover = (*tickets)(nil)
+var _ ticketMover = (*ticketDesk)(nil)
 
-func newTickets(t *testing.T, seed uint64) *tickets {
+func newTicketDesk(t *testing.T, seed uint64) *ticketDesk {
 	t.Helper()
 	tree, err := config.Starter()
 	if err != nil {
@@ -44,39 +45,39 @@ func newTickets(t *testing.T, seed uint64) *tickets {
 	if len(problems) > 0 {
 		t.Fatal(problems)
 	}
-	return &tickets{
+	return &ticketDesk{
 		rules: &desk.Rulebook{Workflows: loaded.Workflows, Priorities: loaded.Priorities, Policy: loaded.Policy},
 		rand:  rand.New(rand.NewPCG(seed, 13)), devices: map[record.ID]*record.State{}, known: map[record.ID]bool{},
 	}
 }
 
-func (*tickets) kinds() record.Catalogue { return ticket.Kinds() }
+func (*ticketDesk) kinds() record.Catalogue { return ticket.Kinds() }
 
-// concerns is mover's. Nothing but what follows from moves is written in the system's name here.
-func (t *tickets) concerns(e *record.Edit) bool {
+// concerns implements ticketMover. In the simulation, only follow-ups of moves are written in the system's name.
+func (t *ticketDesk) concerns(e *record.Edit) bool {
 	return e.Author == record.ID{} || slices.ContainsFunc(e.Mutations, func(m record.Mutation) bool {
 		return t.known[m.Record] || m.Op == record.OpCreate && ticket.Is(m.Kind)
 	})
 }
 
-// deskOf gives the desk of a device by its store.
-func (t *tickets) deskOf(s *store.Store) *desk.Desk {
+// deskOf returns the desk that uses a device's store.
+func (t *ticketDesk) deskOf(s *store.Store) *desk.Desk {
 	d, err := desk.New(
 		desk.Config{Store: s, Kinds: itsm.Kinds(), Modules: itsm.DeskModules(), Rulebook: func() *desk.Rulebook { return t.rules }, NewID: uuid.NewV7, Log: slog.New(slog.DiscardHandler)},
 	)
 	if err != nil {
-		panic(err) // the life cycles of the program itself do not load
+		panic(err) // The built-in workflows failed to load.
 	}
 	return d
 }
 
-// ready is mover's.
-func (t *tickets) ready(s *store.Store, committed record.Reader, e *record.Edit) bool {
-	return t.deskOf(s).Decider().Ready(organised{committed, t}, e)
+// ready implements ticketMover.
+func (t *ticketDesk) ready(s *store.Store, committed record.Reader, e *record.Edit) bool {
+	return t.deskOf(s).Decider().Ready(stateWithIdentities{committed, t}, e)
 }
 
-// decide is mover's. That a device is shut out the simulation decides for all its edits alike.
-func (t *tickets) decide(
+// decide implements ticketMover. Revocation is handled by the simulation's rules, as for all other edits.
+func (t *ticketDesk) decide(
 	ctx context.Context,
 	s *store.Store,
 	committed record.Reader,
@@ -86,25 +87,25 @@ func (t *tickets) decide(
 	if (rules{}).Permit(committed, e) != nil {
 		return record.Evaluate(committed, rules{}, kinds, e, received)
 	}
-	return t.deskOf(s).Decider().Decide(ctx, organised{committed, t}, e, received)
+	return t.deskOf(s).Decider().Decide(ctx, stateWithIdentities{committed, t}, e, received)
 }
 
-// organised is committed state with what the organisation knows of devices and people.
-type organised struct {
+// stateWithIdentities is committed state plus the organisation's records of devices and people.
+type stateWithIdentities struct {
 	record.Reader
-	tickets *tickets
+	tickets *ticketDesk
 }
 
-// Committed is record.Reader's.
-func (o organised) Committed(id record.ID) (*record.State, error) {
+// Committed implements record.Reader.
+func (o stateWithIdentities) Committed(id record.ID) (*record.State, error) {
 	if device := o.tickets.devices[id]; device != nil {
 		return device, nil
 	}
 	return o.Reader.Committed(id)
 }
 
-// enlist makes the devices known: each to an administrator, who works on it alone.
-func (t *tickets) enlist(w *world) {
+// registerDevices creates a record for each device, with an administrator as its only user.
+func (t *ticketDesk) registerDevices(w *world) {
 	for _, d := range w.devices {
 		id := record.ID(d.ID())
 		role := identity.RoleDesktop
@@ -128,11 +129,11 @@ func (t *tickets) enlist(w *world) {
 	}
 }
 
-func (t *tickets) chance(percent int) bool { return t.rand.IntN(100) < percent }
+func (t *ticketDesk) chance(percent int) bool { return t.rand.IntN(100) < percent }
 
-func choose[T any](t *tickets, from []T) T { return from[t.rand.IntN(len(from))] }
+func choose[T any](t *ticketDesk, from []T) T { return from[t.rand.IntN(len(from))] }
 
-func (t *tickets) newID() record.ID {
+func (t *ticketDesk) newID() record.ID {
 	var id record.ID
 	for i := range id {
 		id[i] = byte(t.rand.Uint32())
@@ -141,46 +142,46 @@ func (t *tickets) newID() record.ID {
 	return id
 }
 
-// saved is mover's.
-func (t *tickets) saved(e *written) {
+// onSaved implements ticketMover.
+func (t *ticketDesk) onSaved(e *savedEdit) {
 	t.known[e.record] = true
 	if e.creates {
-		t.order = append(t.order, e)
+		t.creations = append(t.creations, e)
 	}
 }
 
-// workPercent is how often somebody does something to a ticket in a step.
+// workPercent is the probability that a user works on a ticket in a step.
 const workPercent = 22
 
-// work is mover's.
-func (t *tickets) work(w *world) error {
+// maybeEditTicket implements ticketMover.
+func (t *ticketDesk) maybeEditTicket(w *world) error {
 	if !t.chance(workPercent) {
 		return nil
 	}
-	t.enlist(w)
+	t.registerDevices(w)
 	d := choose(t, w.devices)
 	if d.store == nil {
 		return nil
 	}
-	view, err := t.pick(d)
+	view, err := t.pickTicket(d)
 	if err != nil {
 		return err
 	}
 	if view == nil || t.chance(8) {
-		entry, draft := t.creation(w, d)
+		entry, draft := t.draftCreation(w, d)
 		return w.users().save(d, entry, draft)
 	}
-	entry, draft := t.change(w, d, view)
+	entry, draft := t.draftUpdate(w, d, view)
 	return w.users().save(d, entry, draft)
 }
 
-// pick gives the view of one of the newest tickets that a device has, or nil.
-func (t *tickets) pick(d *device) (*record.State, error) {
+// pickTicket returns the view of one of the newest tickets that a device has, or nil.
+func (t *ticketDesk) pickTicket(d *device) (*record.State, error) {
 	for range 3 {
-		if len(t.order) == 0 {
+		if len(t.creations) == 0 {
 			break
 		}
-		e := t.order[len(t.order)-1-t.rand.IntN(min(len(t.order), 5))]
+		e := t.creations[len(t.creations)-1-t.rand.IntN(min(len(t.creations), 5))]
 		if view, err := d.store.View(e.record); view != nil || err != nil {
 			return view, err
 		}
@@ -188,11 +189,11 @@ func (t *tickets) pick(d *device) (*record.State, error) {
 	return nil, nil
 }
 
-// opTicket stands in the ledger for whatever is done to a ticket.
+// opTicket marks any edit of a ticket in the ledger.
 const opTicket record.Op = "ticket"
 
-func (t *tickets) creation(w *world, d *device) (*written, record.Draft) {
-	e := &written{record: t.newID(), op: opTicket, field: trait.FieldTitle, value: w.users().token(), creates: true}
+func (t *ticketDesk) draftCreation(w *world, d *device) (*savedEdit, record.Draft) {
+	e := &savedEdit{record: t.newID(), op: opTicket, field: trait.FieldTitle, value: w.users().uniqueValue(), creates: true}
 	return e, record.Draft{Space: choose(t, d.spaces[1:]), Author: d.person, Action: "create", Mutations: []record.Mutation{
 		{Op: record.OpCreate, Record: e.record, Kind: ticket.Incident},
 		{Op: record.OpSet, Record: e.record, Field: trait.FieldTitle, Value: e.value},
@@ -202,20 +203,20 @@ func (t *tickets) creation(w *world, d *device) (*written, record.Draft) {
 	}}
 }
 
-// change lets somebody do one thing to a ticket, and perhaps say something along with it. Of a ticket that has gone people mostly know so.
-func (t *tickets) change(w *world, d *device, v *record.State) (*written, record.Draft) {
-	e := &written{record: v.ID, op: opTicket}
+// draftUpdate drafts one mutation of a ticket, sometimes with a comment. Users usually notice when a ticket has moved away.
+func (t *ticketDesk) draftUpdate(w *world, d *device, v *record.State) (*savedEdit, record.Draft) {
+	e := &savedEdit{record: v.ID, op: opTicket}
 	draft := record.Draft{Space: v.Space, Author: d.person}
 	m := record.Mutation{Op: record.OpAppend, Field: choose(t, []string{trait.FieldReplies, trait.FieldNotes})}
 	if sitemove.MovedTo(v) == "" || t.chance(10) {
-		m = t.mutation(w, e, v)
+		m = t.randomMutation(w, e, v)
 	}
 	m.Record, draft.Action = v.ID, "edit"
 	if m.Field == sitemove.FieldMovedTo {
 		draft.Action = desk.ActionMove
 	}
 	if m.Op == record.OpAppend {
-		e.comment, m.Item, m.Value = t.newID(), record.ID{}, t.words(w)
+		e.comment, m.Item, m.Value = t.newID(), record.ID{}, t.uniqueComment(w)
 		m.Item = e.comment
 	}
 	draft.Mutations = []record.Mutation{m}
@@ -223,24 +224,24 @@ func (t *tickets) change(w *world, d *device, v *record.State) (*written, record
 		e.comment = t.newID()
 		draft.Mutations = append(
 			draft.Mutations,
-			record.Mutation{Op: record.OpAppend, Record: v.ID, Field: trait.FieldNotes, Item: e.comment, Value: t.words(w)},
+			record.Mutation{Op: record.OpAppend, Record: v.ID, Field: trait.FieldNotes, Item: e.comment, Value: t.uniqueComment(w)},
 		)
 	}
 	e.field = m.Field
 	return e, draft
 }
 
-func (*tickets) words(w *world) record.Value {
-	return record.Named(map[string]record.Value{trait.ItemText: w.users().token()})
+func (*ticketDesk) uniqueComment(w *world) record.Value {
+	return record.Named(map[string]record.Value{trait.ItemText: w.users().uniqueValue()})
 }
 
-func (t *tickets) mutation(w *world, e *written, v *record.State) record.Mutation {
+func (t *ticketDesk) randomMutation(w *world, e *savedEdit, v *record.State) record.Mutation {
 	switch n := t.rand.IntN(100); {
 	case n < 30:
-		there := slices.DeleteFunc(w.all()[1:], func(s record.Space) bool { return s == v.Space })
+		there := slices.DeleteFunc(w.allSpaces()[1:], func(s record.Space) bool { return s == v.Space })
 		return record.Mutation{Op: record.OpSet, Field: sitemove.FieldMovedTo, Value: sitemove.Toward(choose(t, there).Site()), Seen: v.SeenIn(sitemove.FieldMovedTo)}
 	case n < 50:
-		e.value = w.users().token()
+		e.value = w.users().uniqueValue()
 		return record.Mutation{Op: record.OpSet, Field: trait.FieldTitle, Value: e.value, Seen: v.SeenIn(trait.FieldTitle)}
 	case n < 60:
 		return record.Mutation{
@@ -265,26 +266,26 @@ func (t *tickets) mutation(w *world, e *written, v *record.State) record.Mutatio
 	return record.Mutation{Op: record.OpAppend, Field: choose(t, []string{trait.FieldReplies, trait.FieldNotes})}
 }
 
-// tend is mover's.
-func (t *tickets) tend(w *world, n *device) (wrote bool, err error) {
-	t.enlist(w)
+// proposeFollowUps implements ticketMover.
+func (t *ticketDesk) proposeFollowUps(w *world, n *device) (wrote bool, err error) {
+	t.registerDevices(w)
 	seen := map[record.ID]bool{}
-	for i := 0; i < len(t.order); i++ { // what arrives may itself be moved
-		id := t.order[i].record
+	for i := 0; i < len(t.creations); i++ { // A ticket that arrives may itself be moved.
+		id := t.creations[i].record
 		if seen[id] {
 			continue
 		}
 		seen[id] = true
-		drafts, err := ticketservice.MoveEdits(t.deskOf(n.store), organised{n.store, t}, id, w.late)
+		drafts, err := ticketservice.MoveEdits(t.deskOf(n.store), stateWithIdentities{n.store, t}, id, w.convergedOnce)
 		if err != nil {
 			return wrote, err
 		}
 		for _, draft := range drafts {
-			if t.proposed(n, draft) {
+			if t.isAlreadyProposed(n, draft) {
 				continue
 			}
 			w.tally["moves: "+draft.Action]++
-			entry := &written{record: draft.Mutations[0].Record, op: record.Op(draft.Action), creates: draft.Action == desk.ActionArrive}
+			entry := &savedEdit{record: draft.Mutations[0].Record, op: record.Op(draft.Action), creates: draft.Action == desk.ActionArrive}
 			if err := w.users().save(n, entry, draft); err != nil {
 				return wrote, err
 			}
@@ -294,8 +295,8 @@ func (t *tickets) tend(w *world, n *device) (wrote bool, err error) {
 	return wrote, nil
 }
 
-// proposed reports whether a node waits for the decision on a proposal of its own already.
-func (t *tickets) proposed(n *device, draft record.Draft) bool {
+// isAlreadyProposed reports whether the node already has such a proposal pending.
+func (t *ticketDesk) isAlreadyProposed(n *device, draft record.Draft) bool {
 	first := draft.Mutations[0]
 	return slices.ContainsFunc(n.store.PendingOf(first.Record), func(e *record.Edit) bool {
 		return e.Author == record.ID{} && e.ID.Device == n.ID() && e.Action == draft.Action && e.Mutations[0].Item == first.Item

@@ -10,19 +10,19 @@ import (
 	"holdfast/sync/node"
 )
 
-// Some seeds have two versions of the program: the newer one knows a kind, a field and a way to change a field that the older one has never heard of.
+// Some seeds run two releases of the program. The newer one has a kind, a field and an operation that the older one does not know.
 const (
 	gizmo         = "gizmo"
-	hull          = "hull"
+	newerField    = "hull"
 	opRaise       = record.Op("raise") // adds to a counter
-	opGizmo       = record.Op("gizmo") // stands in the ledger for the making of a gizmo
-	newerPercent  = 35                 // of what a newer program's people do
-	upgradeSpread = 40                 // how many steps lie between two upgrades at most
+	opGizmo       = record.Op("gizmo") // marks the creation of a gizmo in the ledger
+	newerPercent  = 35                 // share of an upgraded device's edits that use the new features
+	upgradeSpread = 40                 // maximum steps between two upgrades
 )
 
-// newerKinds is what the newer version knows.
+// newerKinds is the newer release's catalogue.
 var newerKinds = func() record.Catalogue {
-	newer := slices.Concat(fields, []record.Definition{{Name: hull, Label: "Hull", Rule: record.RuleRegister, Type: record.TypeText}})
+	newer := slices.Concat(fields, []record.Definition{{Name: newerField, Label: "Hull", Rule: record.RuleRegister, Type: record.TypeText}})
 	all := slices.Clone(kinds)
 	for i := range all {
 		if all[i].Name != deviceKind {
@@ -33,25 +33,25 @@ var newerKinds = func() record.Catalogue {
 		{Name: "title", Label: "Title", Rule: record.RuleRegister, Type: record.TypeText}}})
 }()
 
-// kinds is what a device's program knows.
+// kinds returns the catalogue of the device's release.
 func (d *device) kinds() record.Catalogue {
-	if d.newer {
-		return slices.Concat(newerKinds, d.more)
+	if d.upgraded {
+		return slices.Concat(newerKinds, d.extraKinds)
 	}
-	return slices.Concat(kinds, d.more)
+	return slices.Concat(kinds, d.extraKinds)
 }
 
-// decider evaluates with the simulation's rules and what its program knows.
+// decider evaluates edits with the simulation's rules and the catalogue of a node's release.
 type decider struct {
 	kinds record.Catalogue
 	newer bool
-	mover mover
-	store *store.Store // of who decides
+	mover ticketMover
+	store *store.Store // of the deciding node
 }
 
 var _ node.Understanding = decider{}
 
-// Decide is node.Decider's.
+// Decide implements node.Decider.
 func (d decider) Decide(
 	ctx context.Context,
 	committed record.Reader,
@@ -61,25 +61,25 @@ func (d decider) Decide(
 	if d.mover != nil && d.mover.concerns(edit) {
 		return d.mover.decide(ctx, d.store, committed, edit, received)
 	}
-	return record.Evaluate(committed, rules{}, d.kinds, d.read(edit), received)
+	return record.Evaluate(committed, rules{}, d.kinds, d.interpret(edit), received)
 }
 
-// MayGiveUp is node.Decider's.
+// MayGiveUp implements node.Decider.
 func (decider) MayGiveUp(record.Reader, *record.Edit, *record.Edit) bool { return true }
 
-// Ready is node.Planner's.
+// Ready implements node.Decider.
 func (d decider) Ready(committed record.Reader, edit *record.Edit) bool {
 	if d.mover != nil && d.mover.concerns(edit) {
 		return d.mover.ready(d.store, committed, edit)
 	}
-	return record.Ready(committed, d.read(edit))
+	return record.Ready(committed, d.interpret(edit))
 }
 
-// Understands is node.Understanding's.
+// Understands implements node.Understanding.
 func (d decider) Understands(edit *record.Edit) bool { return d.kinds.Understands(edit) }
 
-// read gives an edit as the program understands it.
-func (d decider) read(edit *record.Edit) *record.Edit {
+// interpret returns an edit as the node's release understands it: the newer one treats opRaise as a counter operation.
+func (d decider) interpret(edit *record.Edit) *record.Edit {
 	raises := func(m record.Mutation) bool { return m.Op == opRaise }
 	if !d.newer || !slices.ContainsFunc(edit.Mutations, raises) {
 		return edit
@@ -94,52 +94,52 @@ func (d decider) read(edit *record.Edit) *record.Edit {
 	return &understood
 }
 
-// upgrade gives one device the newer version, and another one some steps on.
-func (w *world) upgrade() error {
-	old := slices.DeleteFunc(slices.Clone(w.devices), func(d *device) bool { return d.newer || d.disk.room > 0 })
+// upgradeNext upgrades one device and schedules the next upgrade.
+func (w *world) upgradeNext() error {
+	old := slices.DeleteFunc(slices.Clone(w.devices), func(d *device) bool { return d.upgraded || d.disk.limitedSpace > 0 })
 	if len(old) == 0 {
 		return nil
 	}
-	w.later(1+w.rand.IntN(upgradeSpread), rarity{"another upgrade", 0, (*world).upgrade})
-	w.mixed = true
-	return w.renew(pick(w, old))
+	w.scheduleAfter(1+w.rand.IntN(upgradeSpread), rareEvent{"another upgrade", 0, (*world).upgradeNext})
+	w.mixedReleases = true
+	return w.upgradeDevice(pick(w, old))
 }
 
-func (w *world) renew(d *device) error {
-	w.note("%s is upgraded", d.name)
-	w.network().hangUp(d)
+func (w *world) upgradeDevice(d *device) error {
+	w.tracef("%s is upgraded", d.name)
+	w.network().disconnect(d)
 	if err := d.store.Close(); err != nil {
 		return err
 	}
-	d.newer = true
-	return w.open(d)
+	d.upgraded = true
+	return w.openUndamaged(d)
 }
 
-// renewAll gives all devices the newer version where one has it: what the older ones do not understand waits for that.
-func (w *world) renewAll() error {
+// finishUpgrades upgrades all devices if any is upgraded, because edits that the older release does not understand wait for that.
+func (w *world) finishUpgrades() error {
 	for _, d := range w.devices {
-		if !w.mixed || d.newer {
+		if !w.mixedReleases || d.upgraded {
 			continue
 		}
-		if err := w.renew(d); err != nil {
+		if err := w.upgradeDevice(d); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// newly is something that only people with the newer version do; nil where there is nothing to do it to.
-func (w users) newly(d *device, space record.Space) (*written, record.Draft, error) {
+// draftNewerEdit drafts an edit that only the newer release can make. The ledger entry is nil if the device lacks the chosen record.
+func (w users) draftNewerEdit(d *device, space record.Space) (*savedEdit, record.Draft, error) {
 	draft := record.Draft{Space: space, Author: d.person}
 	made := w.gizmos[space]
 	if w.chance(40) && len(made) > 0 {
-		return w.reshape(d, made[len(made)-1-w.rand.IntN(min(len(made), 2))], draft)
+		return w.draftGizmoUpdate(d, made[len(made)-1-w.rand.IntN(min(len(made), 2))], draft)
 	}
-	view, err := w.known(d, space)
+	view, err := w.pickRecord(d, space)
 	if err != nil {
 		return nil, draft, err
 	}
-	e := &written{value: w.token()}
+	e := &savedEdit{value: w.uniqueValue()}
 	switch {
 	case view == nil || w.chance(30):
 		e.record, e.op, e.field, e.creates = w.newID(), opGizmo, "title", true
@@ -148,8 +148,8 @@ func (w users) newly(d *device, space record.Space) (*written, record.Draft, err
 			{Op: record.OpSet, Record: e.record, Field: "title", Value: e.value},
 		}
 	case w.chance(50):
-		e.record, e.op, e.field = view.ID, record.OpSet, hull
-		draft.Mutations = []record.Mutation{{Op: record.OpSet, Record: view.ID, Field: hull, Value: e.value, Seen: view.SeenIn(hull)}}
+		e.record, e.op, e.field = view.ID, record.OpSet, newerField
+		draft.Mutations = []record.Mutation{{Op: record.OpSet, Record: view.ID, Field: newerField, Value: e.value, Seen: view.SeenIn(newerField)}}
 	default:
 		e.record, e.op, e.field, e.value, e.delta = view.ID, opRaise, "stock", nil, int64(1+w.rand.IntN(5))
 		draft.Mutations = []record.Mutation{{Op: opRaise, Record: view.ID, Field: "stock", Delta: e.delta}}
@@ -158,13 +158,13 @@ func (w users) newly(d *device, space record.Space) (*written, record.Draft, err
 	return e, draft, nil
 }
 
-// reshape changes a gizmo, if the device has it.
-func (w users) reshape(d *device, id record.ID, draft record.Draft) (*written, record.Draft, error) {
+// draftGizmoUpdate drafts a new title for a gizmo, if the device has it.
+func (w users) draftGizmoUpdate(d *device, id record.ID, draft record.Draft) (*savedEdit, record.Draft, error) {
 	view, err := d.store.View(id)
 	if err != nil || view == nil {
 		return nil, draft, err
 	}
-	e := &written{record: id, op: record.OpSet, field: "title", value: w.token()}
+	e := &savedEdit{record: id, op: record.OpSet, field: "title", value: w.uniqueValue()}
 	draft.Action = "reshape"
 	draft.Mutations = []record.Mutation{{Op: record.OpSet, Record: id, Field: "title", Value: e.value, Seen: view.SeenIn("title")}}
 	return e, draft, nil

@@ -15,59 +15,59 @@ type checker struct{ *world }
 // checker returns the world's invariant checks.
 func (w *world) checker() checker { return checker{w} }
 
-// check gives what does not hold after healing.
-func (w checker) check() error {
+// checkAll returns every invariant violation that remains after healing.
+func (w checker) checkAll() error {
 	var all []error
 	for _, d := range w.devices {
 		all = append(all, w.checkDevice(d))
 	}
-	n := w.leader()
+	n := w.finalLeader()
 	outcomes := map[record.EditID]*record.Outcome{}
 	for _, space := range n.spaces {
-		all = append(all, w.collect(n, space, outcomes))
+		all = append(all, w.collectOutcomes(n, space, outcomes))
 	}
-	all = append(all, w.asideElsewhere(outcomes), w.separate(n, outcomes))
-	w.lost(outcomes)
+	all = append(all, w.markQuarantinedByPeers(outcomes), w.markUnsyncedEdits(n, outcomes))
+	w.dropLostEdits(outcomes)
 	for _, space := range n.spaces {
-		all = append(all, w.checkNumbers(n, space), w.checkUnique(n, space), w.checkModel(n, space), w.checkFormer(n, space))
+		all = append(all, w.checkNumbers(n, space), w.checkUnique(n, space), w.checkModel(n, space), w.checkFormerNumbers(n, space))
 	}
-	told, err := w.standings()
+	revocations, err := w.revocationsByCommit()
 	all = append(all, err)
-	for _, entry := range w.ledger.order {
+	for _, entry := range w.ledger.edits {
 		if !entry.ticket {
-			all = append(all, w.checkEntry(n, entry, outcomes, told))
+			all = append(all, w.checkSavedEdit(n, entry, outcomes, revocations))
 		}
 	}
 	if w.moving {
-		all = append(all, w.mover.check(w.world, n, outcomes, told))
+		all = append(all, w.mover.check(w.world, n, outcomes, revocations))
 	}
-	all = append(all, w.checkSums(n, outcomes))
+	all = append(all, w.checkCounters(n, outcomes))
 	for _, o := range outcomes {
 		w.tally[string(o.Result)]++
 	}
-	if len(outcomes) != len(w.ledger.order)-len(w.outcast.kept) {
-		all = append(all, fmt.Errorf("%d edits were saved and %d decided", len(w.ledger.order), len(outcomes)))
+	if len(outcomes) != len(w.ledger.edits)-len(w.revocation.unsynced) {
+		all = append(all, fmt.Errorf("%d edits were saved and %d decided", len(w.ledger.edits), len(outcomes)))
 	}
 	return errors.Join(all...)
 }
 
-// checkDevice lets the store verify itself; nothing was set aside, and what is seen is what is committed.
+// checkDevice verifies a device's store, and checks that nothing is quarantined and that every view equals the committed state.
 func (w checker) checkDevice(d *device) error {
 	findings, err := d.store.Verify(w.ctx)
 	if err != nil {
 		return err
 	}
-	if d.scarred { // it goes on telling what its journal lacked when it was opened
+	if d.journalDamaged { // It keeps reporting what its journal lacked when it was opened.
 		findings = slices.DeleteFunc(findings, func(f store.Finding) bool { return slices.Contains(d.store.Health().Damage, f.What) })
 	}
-	aside, err := d.store.Quarantine(w.ctx)
+	quarantined, err := d.store.Quarantine(w.ctx)
 	if err != nil {
 		return err
 	}
-	if len(findings) > 0 || len(aside) > 0 && !w.cloned {
-		return fmt.Errorf("%s: findings %v, set aside %d", d.name, findings, len(aside))
+	if len(findings) > 0 || len(quarantined) > 0 && !w.cloned {
+		return fmt.Errorf("%s: findings %v, set aside %d", d.name, findings, len(quarantined))
 	}
-	if apart, err := w.outside(d, w.leader()); apart || err != nil {
+	if apart, err := w.isExcluded(d, w.finalLeader()); apart || err != nil {
 		return err
 	}
 	return d.store.EachView(w.ctx, func(view *record.State) error {
@@ -82,14 +82,14 @@ func (w checker) checkDevice(d *device) error {
 	})
 }
 
-// collect reads a space's outcomes: dense, and one for each edit.
-func (w checker) collect(n *device, space record.Space, outcomes map[record.EditID]*record.Outcome) error {
-	if err := w.archive(n, space); err != nil {
+// collectOutcomes adds a space's outcomes to the map, and checks that commit numbers have no gaps and that no edit was decided twice.
+func (w checker) collectOutcomes(n *device, space record.Space, outcomes map[record.EditID]*record.Outcome) error {
+	if err := w.archiveCommits(n, space); err != nil {
 		return err
 	}
-	history := w.history(space)
+	history := w.finalHistory(space)
 	for i := range history {
-		if err := note(&history[i], uint64(i)+1, outcomes); err != nil {
+		if err := addOutcome(&history[i], uint64(i)+1, outcomes); err != nil {
 			return fmt.Errorf("%s: %w", space, err)
 		}
 	}
@@ -99,7 +99,8 @@ func (w checker) collect(n *device, space record.Space, outcomes map[record.Edit
 	return nil
 }
 
-func note(commit *store.Commit, number uint64, outcomes map[record.EditID]*record.Outcome) error {
+// addOutcome decodes a commit's outcome into the map. It fails if the commit has another number or its edit is there already.
+func addOutcome(commit *store.Commit, number uint64, outcomes map[record.EditID]*record.Outcome) error {
 	o := &record.Outcome{}
 	if err := record.Decode(commit.Outcome, o); err != nil {
 		return err
@@ -108,49 +109,49 @@ func note(commit *store.Commit, number uint64, outcomes map[record.EditID]*recor
 		return fmt.Errorf("commit %d calls itself %d", number, o.Commit)
 	}
 	if outcomes[o.Edit] != nil {
-		return fmt.Errorf("edit %s was decided twice, at %d and %d", short(o.Edit), outcomes[o.Edit].Commit, number)
+		return fmt.Errorf("edit %s was decided twice, at %d and %d", shortID(o.Edit), outcomes[o.Edit].Commit, number)
 	}
 	outcomes[o.Edit] = o
 	return nil
 }
 
-// checkEntry looks for everything that somebody typed in one edit.
-func (w checker) checkEntry(n *device, e *written, outcomes map[record.EditID]*record.Outcome, told []string) error {
-	if w.outcast.kept[e] {
+// checkSavedEdit checks that an acknowledged edit has an outcome and that everything the user typed can still be found.
+func (w checker) checkSavedEdit(n *device, e *savedEdit, outcomes map[record.EditID]*record.Outcome, revocations []string) error {
+	if w.revocation.unsynced[e] {
 		return nil
 	}
-	o, err := w.fate(e, outcomes)
+	o, err := w.finalOutcome(e, outcomes)
 	if err != nil {
 		return err
 	}
-	if done, err := w.checkOutcast(n, e, o, told); done || err != nil {
+	if done, err := w.checkRevokedEdit(n, e, o, revocations); done || err != nil {
 		return err
 	}
 	if o == nil {
-		return fmt.Errorf("edit %s has no outcome", short(e.id))
+		return fmt.Errorf("edit %s has no outcome", shortID(e.id))
 	}
 	s, err := n.store.Committed(e.record)
 	if err != nil || s == nil {
-		return fmt.Errorf("the record of edit %s is not there: %w", short(e.id), err)
+		return fmt.Errorf("the record of edit %s is not there: %w", shortID(e.id), err)
 	}
 	if e.comment != (record.ID{}) && !e.refused && !slices.ContainsFunc(s.Fields["notes"].Items, func(item record.Item) bool { return item.ID == e.comment }) {
-		return fmt.Errorf("the comment of edit %s (%s) is not there", short(e.id), o.Result)
+		return fmt.Errorf("the comment of edit %s (%s) is not there", shortID(e.id), o.Result)
 	}
 	if e.refused != (o.Reason != nil && o.Reason.Code == "forbidden") {
-		return fmt.Errorf("edit %s is %s for %+v, refused %v", short(e.id), o.Result, o.Reason, e.refused)
+		return fmt.Errorf("edit %s is %s for %+v, refused %v", shortID(e.id), o.Result, o.Reason, e.refused)
 	}
 	if len(e.value) == 0 && !e.refused {
 		return nil
 	}
-	found, err := w.findable(n, e, o)
+	found, err := w.isValueFindable(n, e, o)
 	if err == nil && !found {
-		err = fmt.Errorf("the value %q of edit %s (%s %s, %s) cannot be found", e.value.AsText(), short(e.id), e.op, e.field, o.Result)
+		err = fmt.Errorf("the value %q of edit %s (%s %s, %s) cannot be found", e.value.AsText(), shortID(e.id), e.op, e.field, o.Result)
 	}
 	return err
 }
 
-// findable reports whether the value is in the record's history, or the edit is kept as a parked one.
-func (w checker) findable(n *device, e *written, o *record.Outcome) (bool, error) {
+// isValueFindable reports whether the edit's value is in the record's history, or the edit is kept as a parked one.
+func (w checker) isValueFindable(n *device, e *savedEdit, o *record.Outcome) (bool, error) {
 	if o.Result == record.Parked {
 		kept, err := n.store.Edit(o.Edit)
 		return err == nil && kept != nil && len(kept.Mutations) > 0 && o.Reason != nil, err
@@ -159,14 +160,14 @@ func (w checker) findable(n *device, e *written, o *record.Outcome) (bool, error
 	return slices.ContainsFunc(rows, func(c record.Change) bool { return c.Edit == o.Edit && c.To.Equal(e.value) }), err
 }
 
-// checkSums adds up the counters.
-func (w checker) checkSums(n *device, outcomes map[record.EditID]*record.Outcome) error {
+// checkCounters checks that each counter equals the sum of the deltas of the edits that were not parked.
+func (w checker) checkCounters(n *device, outcomes map[record.EditID]*record.Outcome) error {
 	sums := map[record.ID]int64{}
-	for _, e := range w.ledger.order {
-		if e.op != record.OpCount && e.op != opRaise || w.outcast.kept[e] {
+	for _, e := range w.ledger.edits {
+		if e.op != record.OpCount && e.op != opRaise || w.revocation.unsynced[e] {
 			continue
 		}
-		o, err := w.fate(e, outcomes)
+		o, err := w.finalOutcome(e, outcomes)
 		if err != nil {
 			return err
 		}
@@ -186,7 +187,7 @@ func (w checker) checkSums(n *device, outcomes map[record.EditID]*record.Outcome
 	return nil
 }
 
-// checkNumbers wants the numbers of a space's records to be all different and dense.
+// checkNumbers checks that the numbers of a space's records are distinct and have no gaps.
 func (w checker) checkNumbers(n *device, space record.Space) error {
 	var numbers []string
 	for _, id := range w.ledger.records[space] {
@@ -209,7 +210,7 @@ func (w checker) checkNumbers(n *device, space record.Space) error {
 	return nil
 }
 
-// checkUnique wants every serial that is there twice to be flagged on all records but one.
+// checkUnique checks that a duplicate serial number is flagged on all of its records but one.
 func (w checker) checkUnique(n *device, space record.Space) error {
 	holders := map[string]int{}
 	for _, id := range w.ledger.records[space] {

@@ -2,9 +2,9 @@ package sim
 
 import "testing"
 
-// kept are seeds that failed once. A seed shows the same run only as long as the events and their order stay as they are, and with as many rarities as there
-// were; what they found has a test of its own, where it was mended.
-var kept = []struct {
+// regressionSeeds are seeds that once failed. A seed reproduces its run only while the events, their order and the number of rare
+// events stay the same, so each bug also has its own test where it was fixed.
+var regressionSeeds = []struct {
 	name  string
 	seed  uint64
 	steps int
@@ -97,10 +97,10 @@ var kept = []struct {
 }
 
 func TestKeptSeeds(t *testing.T) {
-	for _, k := range kept {
+	for _, k := range regressionSeeds {
 		t.Run(k.name, func(t *testing.T) {
 			t.Parallel()
-			run(t, Config{Seed: k.seed, Steps: k.steps, Rarities: k.rare})
+			run(t, Config{Seed: k.seed, Steps: k.steps, RareEvents: k.rare})
 		})
 	}
 }

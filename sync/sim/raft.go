@@ -1,0 +1,195 @@
+package sim
+
+import (
+	"maps"
+
+	"holdfast/backend/core/clock"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
+	"holdfast/sync/node"
+)
+
+// plannedState is a space's committed state with a leader's proposed but unapplied entries on top.
+
+// plannedState is committed state with the entries of a leader that are under way on top.
+type plannedState struct {
+	store     *store.Store
+	space     record.Space
+	frontier  record.Frontier
+	states    map[record.ID]*record.State
+	sequences map[record.Incarnation]uint64
+}
+
+// Committed implements record.Reader.
+func (a *plannedState) Committed(id record.ID) (*record.State, error) {
+	if s, touched := a.states[id]; touched {
+		return s, nil
+	}
+	return a.store.Committed(id)
+}
+
+func (a *plannedState) sequence(of record.Incarnation) uint64 {
+	if last, known := a.sequences[of]; known {
+		return last
+	}
+	return a.store.CommittedSequence(a.space, of)
+}
+
+// raft models Raft as one shared log. Any node may act as leader, even with stale state; every node then rejects its entries alike.
+type raft struct{ *world }
+
+// raft returns the world's model of Raft.
+func (w *world) raft() raft { return raft{w} }
+
+// leadOnRandomNode lets a node decide its pending edits. Usually it first catches up with the log, as a real leader's barrier ensures.
+func (w raft) leadOnRandomNode() error {
+	n := pick(w.world, w.nodes())
+	if w.chance(80) {
+		if err := w.catchUp(n); err != nil {
+			return err
+		}
+	}
+	if _, err := w.proposeMoveFollowUps(n); err != nil {
+		return err
+	}
+	return w.proposeEntries(n)
+}
+
+func newPlannedState(n *device, space record.Space) *plannedState {
+	a := &plannedState{
+		store:     n.store,
+		space:     space,
+		frontier:  n.store.Frontier(space),
+		states:    map[record.ID]*record.State{},
+		sequences: map[record.Incarnation]uint64{},
+	}
+	a.frontier.Space = space
+	return a
+}
+
+// maxRivalEntries limits how many entries each rival leader plans on top of its own.
+const maxRivalEntries = 5
+
+// leadOnAllNodes lets every node believe that it leads, each with edits that the others have not seen, in entries of one edit. An entry
+// planned on top of one that is never applied may then have the commit number that another leader's entry leads to.
+func (w raft) leadOnAllNodes() error {
+	for _, n := range w.nodes() {
+		if err := w.catchUp(n); err != nil {
+			return err
+		}
+		for range 3 {
+			if err := w.users().editOn(n); err != nil {
+				return err
+			}
+		}
+	}
+	for _, n := range w.nodes() {
+		for _, space := range n.spaces {
+			a := newPlannedState(n, space)
+			for range 1 + w.rand.IntN(maxRivalEntries) {
+				if more, err := w.proposeEntry(n, a, 1); err != nil || !more {
+					if err != nil {
+						return err
+					}
+					break
+				}
+			}
+		}
+	}
+	return nil
+}
+
+// proposeEntries lets a node propose a few entries for each of its spaces, each on top of the previous ones. All of them may be
+// rejected.
+func (w raft) proposeEntries(n *device) error {
+	for _, space := range n.spaces {
+		a := newPlannedState(n, space)
+		for range 1 + w.rand.IntN(3) {
+			more, err := w.proposeEntry(n, a, 1+w.rand.IntN(20))
+			if err != nil {
+				return err
+			}
+			if !more {
+				break
+			}
+		}
+	}
+	return nil
+}
+
+// proposeEntry appends the leader's next entry, of at most maxEdits edits, to the log. It returns false if there is nothing to decide.
+func (w raft) proposeEntry(n *device, a *plannedState, maxEdits int) (bool, error) {
+	evaluator := decider{n.kinds(), n.upgraded, w.mover, n.store}
+	planner := node.Planner{Decider: evaluator}
+	plan, err := planner.Plan(w.ctx, node.Situation{
+		Frontier: a.frontier, Generation: n.activeIn.generation, Now: clock.At(w.now.Add(n.skew)), Committed: a, Sequence: a.sequence,
+		Pending: func(after store.PendingCursor, maxEdits int) []*record.Edit {
+			return n.store.PendingAfter(a.space, after, maxEdits)
+		},
+		Refused: func(id record.ID) bool {
+			refused, err := n.store.Refused(a.space, id)
+			return err == nil && refused
+		},
+		EditsMax: maxEdits,
+	})
+	if err != nil || plan.Empty() {
+		return false, err
+	}
+	if plan.Failed != nil {
+		return false, plan.Failed
+	}
+	w.tracef("%s proposes %s %d..%d", n.name, a.space, a.frontier.Commit+1, plan.Frontier.Commit)
+	w.recordPlannedAt(n, &plan.Entry)
+	n.activeIn.log = append(n.activeIn.log, plan.Entry)
+	a.frontier = plan.Frontier
+	maps.Copy(a.states, plan.States)
+	maps.Copy(a.sequences, plan.Sequences)
+	return true, nil
+}
+
+// applySome applies up to four entries on a random node.
+func (w raft) applySome() error {
+	n := pick(w.world, w.nodes())
+	for range 1 + w.rand.IntN(4) {
+		if more, err := w.applyNext(n); !more || err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// catchUp applies all remaining entries of the log on a node.
+func (w raft) catchUp(n *device) error {
+	for {
+		if more, err := w.applyNext(n); !more || err != nil {
+			return err
+		}
+	}
+}
+
+// applyNext applies the log's next entry on a node. It returns false if there is none or the disk is full.
+func (w raft) applyNext(n *device) (bool, error) {
+	at := n.store.RaftPosition().Index
+	entry, found, err := n.activeIn.entryAfter(at)
+	if err != nil || !found {
+		return false, err
+	}
+	position := store.RaftPosition{Index: at + 1, Term: 1}
+	applied, err := n.store.Apply(w.ctx, entry, position)
+	if w.isExpectedDiskFull(n, err) {
+		return false, nil
+	}
+	if err != nil {
+		return false, err
+	}
+	w.tracef("%s applies entry %d of %s at %d: %v", n.name, at+1, entry.Space, entry.EvaluatedAt, applied)
+	if !applied {
+		if err := n.store.NotePosition(w.ctx, position); err != nil {
+			if w.isExpectedDiskFull(n, err) {
+				return false, nil
+			}
+			return false, err
+		}
+	}
+	return true, w.settleAndCheck(n)
+}

@@ -1,0 +1,125 @@
+package sim
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
+)
+
+// scheduleRollback copies a stopped desktop's folder and restores it in place some steps later, as a file-by-file restore does. The
+// copy's clean marker matches the folder, so the device continues its incarnations from their old positions. At most one device per run
+// is cloned or rolled back.
+func (w faults) scheduleRollback() error {
+	d := pick(w.world, w.desktops())
+	if w.cloned || d.disk.limitedSpace > 0 || d == w.revocation.device {
+		return nil
+	}
+	w.cloned, w.clonedID = true, d.ID()
+	folder := filepath.Join(w.dir, d.name+".before")
+	w.network().disconnect(d)
+	if err := errors.Join(d.store.Close(), copyFolder(d.dir, folder), w.openUndamaged(d)); err != nil {
+		return err
+	}
+	w.tracef("%s is backed up, to be put back in place", d.name)
+	since := len(w.ledger.edits)
+	w.scheduleAfter(10+w.rand.IntN(60), rareEvent{"put back", 0, func(w *world) error { return w.faults().rollBack(d, folder, since) }})
+	return nil
+}
+
+// rollBack restores a copy that was made when the ledger had since edits. The device forgets its later edits and may reuse their IDs.
+// Devices that hold such an edit then quarantine it, and only its author, who has forgotten it, could resubmit it. So the rollback is
+// skipped if other edits could depend on one of them.
+func (w faults) rollBack(d *device, folder string, since int) error {
+	creates := func(e *savedEdit) bool { return e.by == d && e.creates }
+	if d.gone || d.disk.limitedSpace > 0 || !slices.Contains(w.devices, d) || d.node || d == w.revocation.device ||
+		slices.ContainsFunc(w.ledger.edits[min(since, len(w.ledger.edits)):], creates) {
+		return nil
+	}
+	w.rolledBack = d
+	return w.withDataLoss(d, func() error {
+		w.tracef("%s is put back in place as it was", d.name)
+		w.tally["put back in place"]++
+		if err := d.store.Close(); err != nil {
+			return err
+		}
+		if err := replaceContent(d.dir, folder); err != nil {
+			return err
+		}
+		if err := w.openUndamaged(d); err != nil {
+			return err
+		}
+		if w.chance(70) { // It writes before any peer can tell it what it has forgotten.
+			for range 1 + w.rand.IntN(4) {
+				before := len(w.ledger.edits)
+				if err := w.users().editOn(d); err != nil {
+					return err
+				}
+				if now := w.ledger.edits; len(now) > before && slices.ContainsFunc(now[:before], func(e *savedEdit) bool { return e.id == now[before].id }) {
+					w.tally["an id given twice"]++
+				}
+			}
+		}
+		return nil
+	})
+}
+
+// markQuarantinedByPeers exempts from the checks the edits that a rolled-back device forgot and whose IDs it reused, provided that
+// another device has them in quarantine.
+func (w checker) markQuarantinedByPeers(outcomes map[record.EditID]*record.Outcome) error {
+	if w.rolledBack == nil {
+		return nil
+	}
+	kept := map[record.Hash]bool{}
+	for _, d := range w.devices {
+		quarantined, err := d.store.Quarantine(w.ctx)
+		if err != nil {
+			return err
+		}
+		for i := range quarantined {
+			kept[quarantined[i].Sealed.Hash()] = kept[quarantined[i].Sealed.Hash()] || d.ID() != w.rolledBack.ID()
+		}
+	}
+	own, err := w.rolledBack.store.Quarantine(w.ctx)
+	if err != nil {
+		return err
+	}
+	for _, e := range w.ledger.edits {
+		mine := slices.ContainsFunc(own, func(q store.Quarantined) bool { return q.Sealed.Hash() == e.hash })
+		if o := outcomes[e.id]; e.by == w.rolledBack && !mine && kept[e.hash] && (o == nil || o.Hash != e.hash) {
+			w.tally["kept aside by others"]++
+			w.revocation.unsynced[e] = true
+		}
+	}
+	return nil
+}
+
+// replaceContent replaces the contents of a stopped store's folder with a copy, and makes the copy's clean marker match that folder.
+func replaceContent(dir, folder string) error {
+	var here, copied cleanMarker
+	if err := errors.Join(readMarker(dir, &here), readMarker(folder, &copied)); err != nil {
+		return err
+	}
+	entries, err := os.ReadDir(dir)
+	if err != nil {
+		return err
+	}
+	for _, e := range entries {
+		if err := os.RemoveAll(filepath.Join(dir, e.Name())); err != nil {
+			return err
+		}
+	}
+	if err := os.CopyFS(dir, os.DirFS(folder)); err != nil {
+		return fmt.Errorf("putting %s back: %w", dir, err)
+	}
+	copied.FolderDevice, copied.FolderNumber = here.FolderDevice, here.FolderNumber
+	raw, err := record.Encode(copied)
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(filepath.Join(dir, markerName), raw, 0o600)
+}
