@@ -21,24 +21,24 @@ func (e *environment) auditCommand() *cobra.Command {
 		&cobra.Command{
 			Use: "export FILE", Short: "Write the agreed history with every hash and signature; - is standard output", Args: oneArg("a file"),
 			RunE: func(c *cobra.Command, args []string) error {
-				return e.using(c.Context(), func(to *client) error { return e.saveTo(c.Context(), to, "/audits", args[0]) })
+				return e.withClient(c.Context(), func(to *client) error { return e.saveResponse(c.Context(), to, "/audits", args[0]) })
 			},
 		},
 		&cobra.Command{
 			Use: "verify FILE", Short: "Check every hash and signature of an exported history or an audit pack; needs no data folder", Args: oneArg("a file"),
-			RunE: func(_ *cobra.Command, args []string) error { return e.verify(args[0]) },
+			RunE: func(_ *cobra.Command, args []string) error { return e.verifyAuditFile(args[0]) },
 		})
 	return c
 }
 
-// verify exits with ExitFindings when the history was altered.
-func (e *environment) verify(path string) error {
+// verifyAuditFile verifies an exported history or an audit pack. The command exits with ExitFindings if it was altered.
+func (e *environment) verifyAuditFile(path string) error {
 	file, err := os.Open(path)
 	if err != nil {
 		return fault.Wrap(err, fault.NotFound, "command.verify", "The file "+path+" cannot be read.")
 	}
 	defer file.Close()
-	report, err := verifyEither(bufio.NewReader(file))
+	report, err := verifyHistoryOrPack(bufio.NewReader(file))
 	if fault.Is(err, audit.Altered) {
 		fmt.Fprintln(e.Stderr, fault.SentenceOf(err))
 		return errFindings
@@ -68,8 +68,8 @@ func (e *environment) verify(path string) error {
 	})
 }
 
-func verifyEither(file *bufio.Reader) (*audit.Report, error) {
-	if beginning, _ := file.Peek(64); !audit.IsPack(beginning) { // what is shorter is refused as a history
+func verifyHistoryOrPack(file *bufio.Reader) (*audit.Report, error) {
+	if beginning, _ := file.Peek(64); !audit.IsPack(beginning) { // a shorter file is rejected as a history
 		return audit.Verify(file)
 	}
 	pack, err := io.ReadAll(file)

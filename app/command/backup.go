@@ -24,7 +24,7 @@ func (e *environment) backupCommand() *cobra.Command {
 			if err != nil {
 				return fault.Wrap(err, fault.Invalid, "command.backup", "The path "+args[0]+" cannot be used.")
 			}
-			return e.using(c.Context(), func(to *client) error {
+			return e.withClient(c.Context(), func(to *client) error {
 				var made api.Backup
 				if err := to.call(c.Context(), http.MethodPost, "/sync/backup", map[string]string{"file": file}, &made); err != nil {
 					return err
@@ -34,12 +34,12 @@ func (e *environment) backupCommand() *cobra.Command {
 						w,
 						"%s holds everything that this device has, with %s and %s, in %.1f MB. It was restored once to prove it.\n",
 						made.File,
-						counted(made.Files, "attached file", "attached files"),
-						counted(made.Waiting, "change that waits", "changes that wait"),
+						pluralise(made.Files, "attached file", "attached files"),
+						pluralise(made.Waiting, "change that waits", "changes that wait"),
 						float64(made.Bytes)/1e6,
 					)
 					if made.DamagedFiles > 0 {
-						damaged := counted(made.DamagedFiles, "damaged attachment", "damaged attachments")
+						damaged := pluralise(made.DamagedFiles, "damaged attachment", "damaged attachments")
 						fmt.Fprintf(w, "Warning: it leaves out %s. Back up again once another device has supplied an intact copy.\n", damaged)
 					}
 				})
@@ -57,7 +57,7 @@ func (e *environment) restoreCommand() *cobra.Command {
 			"The folder becomes a new device: the first node of a new generation, with all that the backup holds. What other devices hold beyond the backup comes in when they meet.\n" +
 			"Whether the folder is encrypted does not depend on the one that the backup was made of: say so with --encrypt.",
 		RunE: func(c *cobra.Command, args []string) error {
-			text, err := recoveryKeyOf(key)
+			text, err := readRecoveryKey(key)
 			if err != nil {
 				return err
 			}
@@ -73,7 +73,7 @@ func (e *environment) restoreCommand() *cobra.Command {
 				printRecovered(w, &done)
 				fmt.Fprintln(w, "Whoever works on this device does so in the name of the person who made the backup.")
 				fmt.Fprintln(w, "Numbers that were given after the backup are given again; a ticket that another device still brings gets a new one.")
-				showRecovery(w, done.Recovery)
+				printRecoveryCode(w, done.Recovery)
 			})
 		},
 	}

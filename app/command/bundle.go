@@ -34,7 +34,7 @@ func (e *environment) bundleCommand() *cobra.Command {
 }
 
 type bundleFlags struct {
-	wish     api.BundleWish
+	request  api.BundleWish
 	device   string
 	partSize string
 }
@@ -48,26 +48,26 @@ func (e *environment) bundleExportCommand() *cobra.Command {
 		RunE: func(c *cobra.Command, args []string) error {
 			size, err := parseBytes(flags.partSize)
 			if err != nil {
-				return misuse{err}
+				return usageError{err}
 			}
 			if size != 0 && size < bundle.PartBytesMin {
-				return misuse{fmt.Errorf("--part-size has to be at least 4MiB")}
+				return usageError{fmt.Errorf("--part-size has to be at least 4MiB")}
 			}
-			if !slices.Contains([]string{"lacking", "all", "none"}, flags.wish.Commits) {
-				return misuse{fmt.Errorf("--commits is lacking, all or none, not %q", flags.wish.Commits)}
+			if !slices.Contains([]string{"lacking", "all", "none"}, flags.request.Commits) {
+				return usageError{fmt.Errorf("--commits is lacking, all or none, not %q", flags.request.Commits)}
 			}
-			flags.wish.PartBytes = size
-			return e.using(c.Context(), func(to *client) error { return e.exportBundle(c.Context(), to, args[0], flags) })
+			flags.request.PartBytes = size
+			return e.withClient(c.Context(), func(to *client) error { return e.exportBundle(c.Context(), to, args[0], flags) })
 		},
 	}
 	c.Flags().StringVar(&flags.device, "for", "", "the name or id of the device that it is made for: it begins where that device was last known to be")
-	c.Flags().StringVar(&flags.wish.Commits, "commits", "lacking", "agreed changes: those that readers are not known to hold (lacking), all, or none")
-	c.Flags().BoolVar(&flags.wish.NoFiles, "no-files", false, "leave attached files out")
+	c.Flags().StringVar(&flags.request.Commits, "commits", "lacking", "agreed changes: those that readers are not known to hold (lacking), all, or none")
+	c.Flags().BoolVar(&flags.request.NoFiles, "no-files", false, "leave attached files out")
 	c.Flags().StringVar(&flags.partSize, "part-size", "", "write parts of at most this size, such as 32MB; one file of any size when left out")
 	return c
 }
 
-// parseBytes reads "32MB", "32MiB", "700000"; nothing is zero.
+// parseBytes parses a size such as "32MB", "32MiB" or "700000". An empty text is zero.
 func parseBytes(text string) (int64, error) {
 	if text == "" {
 		return 0, nil
@@ -91,8 +91,8 @@ func parseBytes(text string) (int64, error) {
 	return 0, fmt.Errorf("%q is not a size such as 32MB", text)
 }
 
-// exported is what export prints as JSON.
-type exported struct {
+// exportResult is the JSON output of "bundle export".
+type exportResult struct {
 	api.BundleWritten
 	Paths []string `json:"paths"`
 }
@@ -102,16 +102,16 @@ func (e *environment) exportBundle(ctx context.Context, to *client, path string,
 		return err
 	}
 	var j api.BundleJob
-	if err := to.call(ctx, http.MethodPost, "/bundles", flags.wish, &j); err != nil {
+	if err := to.call(ctx, http.MethodPost, "/bundles", flags.request, &j); err != nil {
 		return err
 	}
-	defer e.forgetWritten(to, j.ID)
-	j, err := e.followBundle(ctx, to, j.ID)
+	defer e.cancelBundleJob(to, j.ID)
+	j, err := e.waitForBundleJob(ctx, to, j.ID)
 	if err != nil {
 		return err
 	}
 	if info, err := os.Stat(path); err == nil && info.IsDir() {
-		path = filepath.Join(path, "holdfast-"+time.Now().Format("2006-01-02-150405")+bundleEnding)
+		path = filepath.Join(path, "holdfast-"+time.Now().Format("2006-01-02-150405")+bundleExtension)
 	}
 	paths := make([]string, len(j.Written.Parts))
 	for i := range paths {
@@ -125,29 +125,29 @@ func (e *environment) exportBundle(ctx context.Context, to *client, path string,
 			return err
 		}
 	}
-	return e.print(exported{*j.Written, paths}, func(w io.Writer) { printWritten(w, j.Written, paths) })
+	return e.print(exportResult{*j.Written, paths}, func(w io.Writer) { printExportResult(w, j.Written, paths) })
 }
 
-// resolveDevice turns the name of a device into its id.
+// resolveDevice puts the id of the device that --for names into the request.
 func (e *environment) resolveDevice(ctx context.Context, to *client, flags *bundleFlags) error {
 	if flags.device == "" {
 		return nil
 	}
 	id, err := to.deviceID(ctx, flags.device, false)
-	flags.wish.For = id
+	flags.request.For = id
 	return err
 }
 
-// forgetWritten lets Holdfast drop its own copy of the parts. When it cannot be told it does so by itself later.
-func (e *environment) forgetWritten(to *client, id string) {
+// cancelBundleJob cancels a job, so that Holdfast deletes its copy of the parts. If the request fails, Holdfast deletes them later.
+func (e *environment) cancelBundleJob(to *client, id string) {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 	defer cancel()
 	_ = to.call(ctx, http.MethodPost, "/bundles/jobs/"+id+"/cancel", nil, nil)
 }
 
-// followBundle waits until a job is over, and says how far it is.
-func (e *environment) followBundle(ctx context.Context, to *client, id string) (api.BundleJob, error) {
-	ticker := time.NewTicker(pollTime)
+// waitForBundleJob polls a job until it has ended. It returns an error if the job failed or was cancelled.
+func (e *environment) waitForBundleJob(ctx context.Context, to *client, id string) (api.BundleJob, error) {
+	ticker := time.NewTicker(pollInterval)
 	defer ticker.Stop()
 	for {
 		var j api.BundleJob
@@ -164,14 +164,14 @@ func (e *environment) followBundle(ctx context.Context, to *client, id string) (
 		}
 		select {
 		case <-ctx.Done():
-			e.forgetWritten(to, id)
+			e.cancelBundleJob(to, id)
 			return j, ctx.Err()
 		case <-ticker.C:
 		}
 	}
 }
 
-// savePart writes one part, durably: sticks are pulled out early.
+// savePart downloads one part into a new file and syncs it, because people unplug USB drives early.
 func savePart(ctx context.Context, to *client, id string, number int, path string) error {
 	response, err := to.send(ctx, http.MethodGet, fmt.Sprintf("/bundles/jobs/%s/parts/%d", id, number), nil)
 	if err != nil {
@@ -198,25 +198,25 @@ func savePart(ctx context.Context, to *client, id string, number int, path strin
 
 func (e *environment) bundleImportCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "import FILE…", Short: "Read bundles, or parts of them in any order", Args: someFiles,
+		Use: "import FILE…", Short: "Read bundles, or parts of them in any order", Args: atLeastOneFile,
 		Long: "Read bundles, or parts of them in any order. FILE also stands for FILE.001, FILE.002 and so on, and a folder for the bundles that were written into it.\n" +
 			"Parts that come before others are missing are kept until those are read too. A damaged part is refused as a whole; the others are kept.",
 		RunE: func(c *cobra.Command, args []string) error {
-			return e.using(c.Context(), func(to *client) error { return e.readBundles(c.Context(), to, args, false) })
+			return e.withClient(c.Context(), func(to *client) error { return e.readBundles(c.Context(), to, args, false) })
 		},
 	}
 }
 
 func (e *environment) bundleInspectCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "inspect FILE…", Short: "Say what is in a bundle, and change nothing", Args: someFiles,
+		Use: "inspect FILE…", Short: "Say what is in a bundle, and change nothing", Args: atLeastOneFile,
 		Long: "Say what is in a bundle, and change nothing. Who it is by and what is in it only a device of the organisation that it is encrypted for can tell;\n" +
 			"any other tells whether it is whole, and when and in which cluster it was made.",
 		RunE: func(c *cobra.Command, args []string) error {
 			if _, err := os.Stat(filepath.Join(e.data, "device", "membership.json")); errors.Is(err, fs.ErrNotExist) {
-				return e.lookFromOutside(c.Context(), args)
+				return e.inspectHeaders(c.Context(), args)
 			}
-			return e.using(c.Context(), func(to *client) error { return e.readBundles(c.Context(), to, args, true) })
+			return e.withClient(c.Context(), func(to *client) error { return e.readBundles(c.Context(), to, args, true) })
 		},
 	}
 }
@@ -226,7 +226,7 @@ func (e *environment) bundleWaitingCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use: "waiting", Short: "Show or forget bundles of which parts are missing", Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
-			return e.using(c.Context(), func(to *client) error {
+			return e.withClient(c.Context(), func(to *client) error {
 				method, path := http.MethodGet, "/bundles/waiting"
 				if forget != "" {
 					method, path = http.MethodPost, "/bundles/waiting/"+forget+"/forget"
@@ -238,7 +238,7 @@ func (e *environment) bundleWaitingCommand() *cobra.Command {
 				return e.print(waiting, func(w io.Writer) {
 					for i := range waiting.Bundles {
 						info := &waiting.Bundles[i]
-						fmt.Fprintf(w, "%s from %s: missing %s of %d\n", info.Bundle, whose(info), bundle.Numbers(info.Missing), info.Parts)
+						fmt.Fprintf(w, "%s from %s: missing %s of %d\n", info.Bundle, describeOrigin(info), bundle.Numbers(info.Missing), info.Parts)
 					}
 					if len(waiting.Bundles) == 0 {
 						fmt.Fprintln(w, "No bundle waits for parts.")
@@ -251,9 +251,9 @@ func (e *environment) bundleWaitingCommand() *cobra.Command {
 	return c
 }
 
-func someFiles(c *cobra.Command, args []string) error {
+func atLeastOneFile(c *cobra.Command, args []string) error {
 	if len(args) == 0 {
-		return misuse{fmt.Errorf("%s needs a file", c.Name())}
+		return usageError{fmt.Errorf("%s needs a file", c.Name())}
 	}
 	return nil
 }

@@ -22,9 +22,9 @@ import (
 	"holdfast/backend/desk"
 )
 
-// client calls the API: of the Holdfast that runs on the data folder, or of one opened for this command.
+// client calls the API, either of the Holdfast that is running on the data folder or of an instance opened for this command.
 type client struct {
-	wrote   bool // something was asked for that may change records
+	wrote   bool // a request that may change records has been sent
 	http    *http.Client
 	running bool // another process has the folder open
 	close   func() error
@@ -33,23 +33,23 @@ type client struct {
 	records []string      // the ids of the records that the command changes; none: any record
 }
 
-// connect finds the running Holdfast, or opens the folder. A folder that holds nothing of a site is refused, and not made, unless begins says that one is begun
-// in it.
-func (e *environment) connect(ctx context.Context, begins bool) (*client, error) {
-	if way, ok := browser.DialControl(ctx, e.data); ok {
-		return &client{http: &http.Client{Transport: way}, running: true, close: func() error { return nil }}, nil
+// connect connects to the running Holdfast, or opens the data folder itself. A folder without a site is refused, and not created,
+// unless allowNew is true.
+func (e *environment) connect(ctx context.Context, allowNew bool) (*client, error) {
+	if transport, ok := browser.DialControl(ctx, e.data); ok {
+		return &client{http: &http.Client{Transport: transport}, running: true, close: func() error { return nil }}, nil
 	}
-	if !begins && !holdsSite(e.data) {
-		return nil, e.noSite()
+	if !allowNew && !hasSite(e.data) {
+		return nil, e.noSiteError()
 	}
 	p, err := e.open(ctx, openOptions{})
 	if err != nil {
 		return nil, err
 	}
-	return &client{http: &http.Client{Transport: direct{p.Handler()}}, close: p.Close}, nil
+	return &client{http: &http.Client{Transport: inProcessTransport{p.Handler()}}, close: p.Close}, nil
 }
 
-func (e *environment) noSite() error {
+func (e *environment) noSiteError() error {
 	return fault.New(
 		api.CodeNotSetUp,
 		"command.connect",
@@ -58,17 +58,17 @@ func (e *environment) noSite() error {
 	)
 }
 
-// holdsSite reports whether a site is, or was, in a data folder.
-func holdsSite(folder string) bool {
-	return slices.ContainsFunc([]string{filepath.Join("device", "membership.json"), "wiped.json", "restore-unfinished", "rejoin.json"}, func(sign string) bool {
-		_, err := os.Stat(filepath.Join(folder, sign))
+// hasSite reports whether a data folder holds a site, or once did.
+func hasSite(folder string) bool {
+	return slices.ContainsFunc([]string{filepath.Join("device", "membership.json"), "wiped.json", "restore-unfinished", "rejoin.json"}, func(marker string) bool {
+		_, err := os.Stat(filepath.Join(folder, marker))
 		return !errors.Is(err, fs.ErrNotExist)
 	})
 }
 
-// settled waits until the group has decided what the command wrote, so that the next one finds it agreed, with its numbers. When that takes too long, it says
-// so: nothing is lost. It fails when the leader has refused an edit.
-func (e *environment) settled(ctx context.Context, to *client) error {
+// awaitCommit waits until the Raft cluster has decided the command's edits, so that the next command sees them committed and numbered.
+// After the --wait time it only prints a notice, because nothing is lost. It fails if the leader refused an edit.
+func (e *environment) awaitCommit(ctx context.Context, to *client) error {
 	seconds := int(e.wait.Seconds())
 	if seconds == 0 {
 		return nil
@@ -81,7 +81,7 @@ func (e *environment) settled(ctx context.Context, to *client) error {
 	if err := to.call(ctx, http.MethodPost, "/sync/settle", request, &settled); err != nil {
 		return err
 	}
-	if err := to.refusal(settled.Refused); err != nil {
+	if err := to.refusedEditsError(settled.Refused); err != nil {
 		return err
 	}
 	if settled.Inactive && !settled.Agreed {
@@ -89,25 +89,25 @@ func (e *environment) settled(ctx context.Context, to *client) error {
 	}
 	if !settled.Agreed {
 		fmt.Fprintf(e.Stderr, "All is saved on this device. %s to be agreed still; new records have their numbers then. %s\n",
-			counted(settled.Waiting, "change waits", "changes wait"), settled.Sentence)
+			pluralise(settled.Waiting, "change waits", "changes wait"), settled.Sentence)
 	}
 	return nil
 }
 
-// writing is using for commands that change records: it ends once that is agreed, or the time for it is over.
-func (e *environment) writing(ctx context.Context, act func(*client) error) error {
-	return e.using(ctx, func(to *client) error {
+// withWritingClient is withClient for commands that change records. It returns once the edits are committed or the --wait time is over.
+func (e *environment) withWritingClient(ctx context.Context, act func(*client) error) error {
+	return e.withClient(ctx, func(to *client) error {
 		if err := act(to); err != nil {
 			return err
 		}
 		if !to.wrote {
 			return nil
 		}
-		return e.settled(ctx, to)
+		return e.awaitCommit(ctx, to)
 	})
 }
 
-// call sends in as JSON (unless nil) and reads the answer into out (unless nil).
+// call sends in as JSON and decodes the response into out. Either may be nil.
 func (c *client) call(ctx context.Context, method, path string, in, out any) error {
 	response, err := c.send(ctx, method, path, in)
 	if err != nil {
@@ -123,7 +123,7 @@ func (c *client) call(ctx context.Context, method, path string, in, out any) err
 	return nil
 }
 
-// send gives the answer when it is a good one, and its problem as a fault otherwise. The caller closes the body.
+// send returns a successful response, whose body the caller closes. It turns an error response into a fault.
 func (c *client) send(ctx context.Context, method, path string, in any) (*http.Response, error) {
 	var content io.Reader
 	if in != nil {
@@ -168,8 +168,8 @@ func (c *client) send(ctx context.Context, method, path string, in any) (*http.R
 	return nil, fault.New(fault.Code(problem.Code), problem.Op, problem.Detail)
 }
 
-// save writes an answer into a file, whole or not at all.
-func (c *client) save(ctx context.Context, path, file string) error {
+// download writes the response to a GET request into a file, atomically.
+func (c *client) download(ctx context.Context, path, file string) error {
 	response, err := c.send(ctx, http.MethodGet, path, nil)
 	if err != nil {
 		return err

@@ -16,7 +16,7 @@ type column struct {
 	dateOnly    bool
 }
 
-// Columns that are no field.
+// The columns that are not record fields.
 const (
 	columnNumber  = "number"
 	columnCreated = "createdAt"
@@ -26,8 +26,8 @@ const (
 	columnSite    = "site"
 )
 
-// columnsOf gives the chosen columns, or those that tell most.
-func columnsOf(kind *api.KindDetail, chosen []string) ([]column, error) {
+// selectColumns resolves the column names that the user chose, or returns the default columns for the kind.
+func selectColumns(kind *api.KindDetail, chosen []string) ([]column, error) {
 	known := []column{{name: columnNumber, label: "Number"}}
 	add := func(c column) {
 		if !slices.ContainsFunc(known, func(k column) bool { return k.name == c.name }) {
@@ -39,7 +39,7 @@ func columnsOf(kind *api.KindDetail, chosen []string) ([]column, error) {
 			add(column{name: field.Name, label: field.Label, dateOnly: field.Day})
 		}
 	}
-	if columnCalled(known, columnDue) == nil { // a day that is due by is a field
+	if findColumn(known, columnDue) == nil { // some kinds have a due date field of their own
 		add(column{name: columnDue, label: "Due"})
 	}
 	for _, c := range []column{
@@ -50,16 +50,16 @@ func columnsOf(kind *api.KindDetail, chosen []string) ([]column, error) {
 	}
 	if len(chosen) == 0 {
 		for _, name := range []string{columnNumber, kind.Title, "status", "stage", "priority", "assignee", "owner", columnChanged} {
-			if columnCalled(known, name) != nil && (name != columnNumber || kind.Prefix != "") {
+			if findColumn(known, name) != nil && (name != columnNumber || kind.Prefix != "") {
 				chosen = append(chosen, name)
 			}
 		}
 	}
 	columns := make([]column, 0, len(chosen))
 	for _, word := range chosen {
-		found := columnCalled(known, strings.TrimSpace(word))
-		if at := fieldCalled(kind, strings.TrimSpace(word)); found == nil && at >= 0 {
-			found = columnCalled(known, kind.Fields[at].Name)
+		found := findColumn(known, strings.TrimSpace(word))
+		if at := findField(kind, strings.TrimSpace(word)); found == nil && at >= 0 {
+			found = findColumn(known, kind.Fields[at].Name)
 		}
 		if found == nil {
 			names := make([]string, 0, len(known))
@@ -73,8 +73,9 @@ func columnsOf(kind *api.KindDetail, chosen []string) ([]column, error) {
 	return columns, nil
 }
 
-// columnCalled finds a column by its name, the name without what programs add to it, or what people call it: resolved is resolved_at, created is createdAt.
-func columnCalled(known []column, word string) *column {
+// findColumn finds a column by name, by name without the usual prefix or suffix, or by label. For example, "resolved" finds resolved_at
+// and "created" finds createdAt.
+func findColumn(known []column, word string) *column {
 	for _, name := range []string{word, record.OwnPrefix + word, word + "_at", word + "_on", word + "At"} {
 		if at := slices.IndexFunc(known, func(c column) bool { return c.name == name }); at >= 0 {
 			return &known[at]
@@ -86,10 +87,10 @@ func columnCalled(known []column, word string) *column {
 	return nil
 }
 
-// cell gives what a record has in a column, in words.
-func cell(r *api.RecordRow, c column, zone *time.Location) string {
+// formatCell returns the text of a record's value in a column.
+func formatCell(r *api.RecordRow, c column, zone *time.Location) string {
 	if c.dateOnly {
-		return dateOnly(r.Words[c.name], time.DateOnly, zone)
+		return formatDate(r.Words[c.name], time.DateOnly, zone)
 	}
 	switch c.name {
 	case columnNumber:
@@ -98,16 +99,16 @@ func cell(r *api.RecordRow, c column, zone *time.Location) string {
 		}
 		return r.Provisional
 	case columnCreated:
-		return atMinute(&r.CreatedAt, zone)
+		return formatMinute(&r.CreatedAt, zone)
 	case columnChanged:
-		return atMinute(&r.ChangedAt, zone)
+		return formatMinute(&r.ChangedAt, zone)
 	case columnDue:
-		return atMinute(r.Due, zone)
+		return formatMinute(r.Due, zone)
 	case columnKind:
 		return r.Kind
 	case columnSite:
-		if said := r.Words[columnSite]; said != "" {
-			return said
+		if name := r.Words[columnSite]; name != "" {
+			return name
 		}
 		return r.Site
 	}

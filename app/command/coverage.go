@@ -18,7 +18,7 @@ func (e *environment) coverageCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "coverage itil|cobit|iso27001", Short: "The entries of a framework, with what serves each", Args: oneArg("a framework: itil, cobit or iso27001"),
 		RunE: func(c *cobra.Command, args []string) error {
-			return e.using(c.Context(), func(to *client) error {
+			return e.withClient(c.Context(), func(to *client) error {
 				var coverage governanceapi.FrameworkCoverage
 				if err := to.call(c.Context(), http.MethodGet, "/coverage/"+url.PathEscape(args[0]), nil, &coverage); err != nil {
 					return err
@@ -35,7 +35,7 @@ func writeCoverage(w io.Writer, coverage *governanceapi.FrameworkCoverage) {
 	for _, entry := range coverage.Entries {
 		serving := entry.Kinds
 		for _, control := range entry.Controls {
-			serving = append(serving, called(control.Record))
+			serving = append(serving, numberAndTitle(control.Record))
 		}
 		if entry.Proof != nil {
 			serving = append(serving, entry.Proof.Label+": "+entry.Proof.Text)

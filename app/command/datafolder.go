@@ -10,9 +10,9 @@ import (
 
 const dataFolderName = "Holdfast"
 
-// defaultData gives the data folder of a command without --data.
-func defaultData() string {
-	config, _ := os.UserConfigDir() // empty where it is not known
+// defaultDataFolder returns the data folder that is used without --data.
+func defaultDataFolder() string {
+	config, _ := os.UserConfigDir() // empty if it is unknown
 	local := ""
 	if runtime.GOOS == "windows" {
 		local = os.Getenv("LocalAppData")
@@ -27,14 +27,14 @@ func chooseDataFolder(config, local string) string {
 	switch {
 	case config == "" && local == "":
 		return "holdfast-data"
-	case local == "", config != "" && holdsData(filepath.Join(config, dataFolderName)) && !holdsData(filepath.Join(local, dataFolderName)):
+	case local == "", config != "" && hasData(filepath.Join(config, dataFolderName)) && !hasData(filepath.Join(local, dataFolderName)):
 		return filepath.Join(config, dataFolderName)
 	}
 	return filepath.Join(local, dataFolderName)
 }
 
-// holdsData reports whether a folder has a site's data, or may have: one that cannot be read must not be replaced by an empty one.
-func holdsData(folder string) bool {
+// hasData reports whether a folder has a site's data, or may have: one that cannot be read must not be replaced by an empty one.
+func hasData(folder string) bool {
 	for _, name := range []string{"store", "rejoin.json"} {
 		if _, err := os.Stat(filepath.Join(folder, name)); !errors.Is(err, fs.ErrNotExist) {
 			return true

@@ -12,18 +12,19 @@ import (
 	"holdfast/backend/core/diskfile"
 )
 
-// dataParts are what Holdfast puts into a data folder. People name folders with --data that hold things of their own too, so only these are deleted. The last
-// two go last: the store holds the lock, and by the device's folder a removal that was interrupted is known again.
+// dataParts are the entries that Holdfast creates in a data folder. Only these are deleted, because people point --data at folders that
+// also hold their own files. The last two are deleted last: the store holds the lock, and the device folder identifies a data folder
+// whose removal was interrupted.
 var dataParts = []string{
 	"backup-trial", "bundles", "configuration.git", "configuration.kept", "control.sock", "drafts", "emergency-pack.json", "ended.txt", "ending", "figures",
 	"import-mappings.json", "incoming", "lists", "logs", "raft", "rejoin.json", "release", "restore-unfinished", "search", "settings.json", "upgrade",
 	"wiped.json", "store", "device",
 }
 
-// asidePart is what a recovery, a return or a rollback has set aside, under the time when it did.
-var asidePart = regexp.MustCompile(`^(raft\.before|raft\.alone|before|rolled-back)-\d{8}T\d{6}`)
+// setAsidePattern matches the timestamped folders that a recovery, a rejoin or a rollback has set aside.
+var setAsidePattern = regexp.MustCompile(`^(raft\.before|raft\.alone|before|rolled-back)-\d{8}T\d{6}`)
 
-// isDataFolder reports whether Holdfast has given a device its key in a folder, which it does at the first start.
+// isDataFolder reports whether a folder contains a device key, which Holdfast creates at its first start.
 func isDataFolder(folder string) bool {
 	return slices.ContainsFunc([]string{"key", "key" + diskfile.SpareEnding}, func(name string) bool {
 		key, err := os.ReadFile(filepath.Join(folder, "device", name))
@@ -31,9 +32,9 @@ func isDataFolder(folder string) bool {
 	})
 }
 
-// partsOf gives Holdfast's paths in a data folder in the order of their deletion, the folder itself where nothing else is in it, and what is not Holdfast's.
-// Holdfast makes no links: one stays, with what it leads to.
-func partsOf(folder string) (own, others []string, err error) {
+// classifyEntries splits a data folder into Holdfast's own paths, in deletion order, and all others. The folder itself counts as own if
+// it contains nothing else. Holdfast creates no symbolic links, so those are kept, along with their targets.
+func classifyEntries(folder string) (own, others []string, err error) {
 	entries, err := os.ReadDir(folder)
 	if err != nil {
 		return nil, nil, err
@@ -44,7 +45,7 @@ func partsOf(folder string) (own, others []string, err error) {
 	others = []string{}
 	for _, entry := range entries {
 		path := filepath.Join(folder, entry.Name())
-		known := slices.Contains(dataParts, entry.Name()) || asidePart.MatchString(entry.Name())
+		known := slices.Contains(dataParts, entry.Name()) || setAsidePattern.MatchString(entry.Name())
 		if known && entry.Type() != fs.ModeSymlink {
 			own = append(own, path)
 		} else {
@@ -65,25 +66,25 @@ func webViewFolders() []string {
 	}
 	var found []string
 	for _, place := range [][2]string{{"XDG_CACHE_HOME", ".cache"}, {"XDG_DATA_HOME", ".local/share"}} {
-		around := os.Getenv(place[0])
-		if !filepath.IsAbs(around) {
-			around = filepath.Join(home, place[1])
+		parent := os.Getenv(place[0])
+		if !filepath.IsAbs(parent) {
+			parent = filepath.Join(home, place[1])
 		}
-		// The name alone proves nothing: somebody may keep other things under it.
-		if folder := filepath.Join(around, "holdfast"); isPlainFolder(folder) && holdsOnlyWebView(folder) {
+		// The name alone proves nothing, because somebody may keep other files under it.
+		if folder := filepath.Join(parent, "holdfast"); isPlainFolder(folder) && hasOnlyWebViewEntries(folder) {
 			found = append(found, folder)
 		}
 	}
 	return found
 }
 
-// webViewPart is what WebKitGTK puts into its folders.
-var webViewPart = regexp.MustCompile(`^(WebKitCache|CacheStorage|applications|databases|deviceidhashsalts|hsts-storage\.sqlite.*|itp|localstorage|mediakeys|` +
+// webViewEntryPattern matches the entries that WebKitGTK creates in its folders.
+var webViewEntryPattern = regexp.MustCompile(`^(WebKitCache|CacheStorage|applications|databases|deviceidhashsalts|hsts-storage\.sqlite.*|itp|localstorage|mediakeys|` +
 	`serviceworkers|storage)$`)
 
-func holdsOnlyWebView(folder string) bool {
+func hasOnlyWebViewEntries(folder string) bool {
 	entries, err := os.ReadDir(folder)
-	return err == nil && !slices.ContainsFunc(entries, func(entry fs.DirEntry) bool { return !webViewPart.MatchString(entry.Name()) })
+	return err == nil && !slices.ContainsFunc(entries, func(entry fs.DirEntry) bool { return !webViewEntryPattern.MatchString(entry.Name()) })
 }
 
 func isPlainFolder(path string) bool {

@@ -21,54 +21,54 @@ import (
 )
 
 func (e *environment) devicesCommand() *cobra.Command {
-	var out, in, change, name string
-	var wish api.ShutOutWish
+	var revoke, reinstate, change, name string
+	var revocation api.ShutOutWish
 	var sites []string
 	c := &cobra.Command{
 		Use: "devices", Short: "Show the devices of the cluster, name one, say for which sites it is, shut one out, or let it in again", Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
-			if out != "" && wish.Why == "" {
-				return misuse{errors.New("--shut-out needs --why, so that others understand it later")}
+			if revoke != "" && revocation.Why == "" {
+				return usageError{errors.New("--shut-out needs --why, so that others understand it later")}
 			}
-			if !slices.Contains([]string{identity.Left, identity.Compromised}, wish.As) {
-				return misuse{fmt.Errorf("--as is left, also for a device that is only mislaid, or compromised, not %s", wish.As)}
+			if !slices.Contains([]string{identity.Left, identity.Compromised}, revocation.As) {
+				return usageError{fmt.Errorf("--as is left, also for a device that is only mislaid, or compromised, not %s", revocation.As)}
 			}
-			if (change == "") != (name == "" && len(sites) == 0) || change != "" && out != "" {
-				return misuse{
+			if (change == "") != (name == "" && len(sites) == 0) || change != "" && revoke != "" {
+				return usageError{
 					errors.New("--device goes with --name, or with --sites: the site where the device stands, then those whose data it receives as well"),
 				}
 			}
 			if name != "" && len(sites) > 0 {
-				return misuse{errors.New("--name and --sites are two changes: say one after the other")}
+				return usageError{errors.New("--name and --sites are two changes: say one after the other")}
 			}
-			if in != "" && (out != "" || change != "") {
-				return misuse{errors.New("--let-in is a change of its own: say one after the other")}
+			if reinstate != "" && (revoke != "" || change != "") {
+				return usageError{errors.New("--let-in is a change of its own: say one after the other")}
 			}
-			return e.writing(c.Context(), func(to *client) error {
-				if err := to.named(c.Context(), &out, &change); err != nil {
+			return e.withWritingClient(c.Context(), func(to *client) error {
+				if err := to.resolveDevices(c.Context(), &revoke, &change); err != nil {
 					return err
 				}
-				if in != "" {
+				if reinstate != "" {
 					var err error
-					if in, err = to.deviceID(c.Context(), in, true); err != nil {
+					if reinstate, err = to.deviceID(c.Context(), reinstate, true); err != nil {
 						return err
 					}
 				}
-				method, path, wished := http.MethodGet, "/sync/devices", any(nil)
+				method, path, body := http.MethodGet, "/sync/devices", any(nil)
 				if name != "" {
-					method, path, wished = http.MethodPut, "/sync/devices/"+url.PathEscape(change)+"/name", api.NameWish{Name: name}
+					method, path, body = http.MethodPut, "/sync/devices/"+url.PathEscape(change)+"/name", api.NameWish{Name: name}
 				}
 				if len(sites) > 0 {
-					method, path, wished = http.MethodPut, "/sync/devices/"+url.PathEscape(change)+"/sites", api.SitesWish{Site: sites[0], Sites: sites[1:]}
+					method, path, body = http.MethodPut, "/sync/devices/"+url.PathEscape(change)+"/sites", api.SitesWish{Site: sites[0], Sites: sites[1:]}
 				}
-				if out != "" {
-					method, path, wished = http.MethodPost, "/sync/devices/"+url.PathEscape(out)+"/shut-out", wish
+				if revoke != "" {
+					method, path, body = http.MethodPost, "/sync/devices/"+url.PathEscape(revoke)+"/shut-out", revocation
 				}
-				if in != "" {
-					method, path = http.MethodPost, "/sync/devices/"+url.PathEscape(in)+"/let-in"
+				if reinstate != "" {
+					method, path = http.MethodPost, "/sync/devices/"+url.PathEscape(reinstate)+"/let-in"
 				}
 				var devices api.Devices
-				if err := to.call(c.Context(), method, path, wished, &devices); err != nil {
+				if err := to.call(c.Context(), method, path, body, &devices); err != nil {
 					return err
 				}
 				zone, err := to.zone(c.Context())
@@ -79,14 +79,14 @@ func (e *environment) devicesCommand() *cobra.Command {
 			})
 		},
 	}
-	c.Flags().StringVar(&out, "shut-out", "", "the name or id of a device to shut out of the cluster")
-	c.Flags().StringVar(&in, "let-in", "", "the name or id of a device that was shut out and takes part again, as one that was mislaid")
+	c.Flags().StringVar(&revoke, "shut-out", "", "the name or id of a device to shut out of the cluster")
+	c.Flags().StringVar(&reinstate, "let-in", "", "the name or id of a device that was shut out and takes part again, as one that was mislaid")
 	c.Flags().StringVar(&change, "device", "", "the name or id of a device to change with --name or --sites")
 	c.Flags().StringVar(&name, "name", "", "what the device is called from now on")
 	c.Flags().StringSliceVar(&sites, "sites", nil, "the codes of the sites that the device is for, the one where it stands first")
-	c.Flags().StringVar(&wish.As, "as", "left", "left: its changes that are not agreed yet go to review; compromised: they are kept apart")
-	c.Flags().StringVar(&wish.Why, "why", "", "why it is shut out")
-	c.Flags().BoolVar(&wish.Wipe, "wipe", false, "remove its data the next time it reaches a node")
+	c.Flags().StringVar(&revocation.As, "as", "left", "left: its changes that are not agreed yet go to review; compromised: they are kept apart")
+	c.Flags().StringVar(&revocation.Why, "why", "", "why it is shut out")
+	c.Flags().BoolVar(&revocation.Wipe, "wipe", false, "remove its data the next time it reaches a node")
 	return c
 }
 
@@ -113,17 +113,17 @@ func printDevices(w io.Writer, devices *api.Devices, zone *time.Location) {
 			d.Role,
 			person,
 			strings.Join(append([]string{d.Site}, d.Sites...), ","),
-			atMinute(&d.Enrolled, zone),
+			formatMinute(&d.Enrolled, zone),
 			out,
 			d.Version,
 		)
 	}
-	// The table only fails when the terminal does.
+	// Flushing only fails if the terminal does.
 	_ = table.Flush()
 }
 
-// named puts the ids of devices in place of their names, where something is named.
-func (c *client) named(ctx context.Context, devices ...*string) error {
+// resolveDevices replaces each non-empty device name with the device's id.
+func (c *client) resolveDevices(ctx context.Context, devices ...*string) error {
 	for _, device := range devices {
 		if *device == "" {
 			continue
@@ -137,9 +137,9 @@ func (c *client) named(ctx context.Context, devices ...*string) error {
 	return nil
 }
 
-// deviceID gives the id of the device that a name or an id means. Of several devices of one name, the one is meant that is shut out, or not, as out says.
-// Faults: fault.NotFound, fault.Conflict.
-func (c *client) deviceID(ctx context.Context, named string, out bool) (string, error) {
+// deviceID resolves a device name or id. If several devices share the name, it prefers the one whose revocation status equals revoked.
+// It fails with fault.NotFound or fault.Conflict.
+func (c *client) deviceID(ctx context.Context, named string, revoked bool) (string, error) {
 	const op = "command.device"
 	if _, err := record.ParseDevice(named); err == nil {
 		return named, nil
@@ -148,7 +148,7 @@ func (c *client) deviceID(ctx context.Context, named string, out bool) (string, 
 	if err := c.call(ctx, http.MethodGet, "/sync/devices", nil, &all); err != nil {
 		return "", err
 	}
-	var meant, others []string
+	var preferred, others []string
 	alike := ""
 	for i := range all.Devices {
 		device := &all.Devices[i]
@@ -157,16 +157,16 @@ func (c *client) deviceID(ctx context.Context, named string, out bool) (string, 
 			if identity.Alike(device.Name, named) {
 				alike = " Did you mean " + device.Name + "?"
 			}
-		case out == (device.Revoked != ""):
-			meant = append(meant, device.ID)
+		case revoked == (device.Revoked != ""):
+			preferred = append(preferred, device.ID)
 		default:
 			others = append(others, device.ID)
 		}
 	}
-	switch found := append(meant, others...); {
+	switch found := append(preferred, others...); {
 	case len(found) == 0:
 		return "", fault.Newf(fault.NotFound, op, "There is no device %q.%s holdfast devices shows their names and ids.", named, alike)
-	case len(meant) == 1 || len(found) == 1:
+	case len(preferred) == 1 || len(found) == 1:
 		return found[0], nil
 	}
 	return "", fault.Newf(fault.Conflict, op, "Several devices are called %q. Give the id of the one that you mean; holdfast devices shows it.", named)

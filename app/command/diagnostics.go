@@ -14,12 +14,12 @@ func (e *environment) diagnosticsCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "diagnostics", Short: "Print how this device is doing without personal data, to read and then send to whoever helps", Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
-			if !holdsSite(e.data) {
-				return e.noSite()
+			if !hasSite(e.data) {
+				return e.noSiteError()
 			}
 			var found api.Diagnostics
-			err := e.using(c.Context(), func(to *client) error { return to.call(c.Context(), http.MethodGet, "/diagnostics", nil, &found) })
-			if err != nil { // a folder that does not open needs help most
+			err := e.withClient(c.Context(), func(to *client) error { return to.call(c.Context(), http.MethodGet, "/diagnostics", nil, &found) })
+			if err != nil { // diagnostics matter most when the folder cannot be opened
 				found = api.Diagnose(e.Version, e.data, nil, err)
 			}
 			return e.print(found, func(w io.Writer) { fmt.Fprint(w, found.Text) })

@@ -14,13 +14,13 @@ import (
 	peopleapi "holdfast/backend/itsm/people/httpapi"
 )
 
-// gatewayFlags say how other programs reach a running Holdfast; without them none does.
+// gatewayFlags configure how other programs reach a running Holdfast. Without them, none can.
 type gatewayFlags struct {
 	address, certificate, inventories string
 }
 
-// doors names what each address of the gateway is for.
-var doors = []struct {
+// gatewayEndpoints lists the gateway's secret endpoints, with the text that is printed before each URL.
+var gatewayEndpoints = []struct {
 	name, purpose string
 	serve         func(*program.Program) http.Handler
 }{
@@ -37,7 +37,7 @@ func (g *gatewayFlags) addTo(c *cobra.Command) {
 	c.Flags().StringVar(&g.inventories, "inventories", "", "a folder from which inventories of GLPI's agent are taken in by themselves")
 }
 
-// serve opens the port.
+// serve starts the gateway.
 func (g *gatewayFlags) serve(p *program.Program, log *slog.Logger) (*gateway.Gateway, error) {
 	secret, err := p.GatewaySecret()
 	if err != nil {
@@ -49,14 +49,14 @@ func (g *gatewayFlags) serve(p *program.Program, log *slog.Logger) (*gateway.Gat
 	config.Portal = func(address string) http.Handler {
 		return portal.New(portal.Config{Node: p.Connector, Secret: secret, Address: address})
 	}
-	for _, door := range doors {
-		config.Doors[door.name] = door.serve(p)
+	for _, endpoint := range gatewayEndpoints {
+		config.Doors[endpoint.name] = endpoint.serve(p)
 	}
 	return gateway.Serve(config)
 }
 
-// watch looks after the folder until stop is called.
-func (g *gatewayFlags) watch(ctx context.Context, p *program.Program, log *slog.Logger) (stop func() error, err error) {
+// watchInventories imports from the inventory folder until stop is called.
+func (g *gatewayFlags) watchInventories(ctx context.Context, p *program.Program, log *slog.Logger) (stop func() error, err error) {
 	folder, err := gateway.OpenFolder(g.inventories, p.TakeInventories)
 	if err != nil {
 		return nil, err

@@ -24,7 +24,7 @@ func (e *environment) impactCommand() *cobra.Command {
 		Use: "impact NUMBER", Short: "What breaks if an asset or a service fails, or what it needs", Args: oneArg("a record's number, or its name"),
 		Example: "  holdfast impact AST-LYO-00007\n  holdfast impact SVC-00002 --needs --depth 2",
 		RunE: func(c *cobra.Command, args []string) error {
-			return e.using(c.Context(), func(to *client) error {
+			return e.withClient(c.Context(), func(to *client) error {
 				direction := impact.Breaks
 				if needs {
 					direction = impact.Needs
@@ -39,7 +39,7 @@ func (e *environment) impactCommand() *cobra.Command {
 }
 
 func (e *environment) printImpact(ctx context.Context, to *client, word string, direction impact.Direction, depth int) error {
-	id, err := idOf(ctx, to, word, "")
+	id, err := resolveRecordID(ctx, to, word, "")
 	if err != nil {
 		return err
 	}
@@ -51,7 +51,7 @@ func (e *environment) printImpact(ctx context.Context, to *client, word string, 
 	return e.print(graph, func(w io.Writer) { writeImpact(w, &graph) })
 }
 
-// writeImpact writes the graph as a list: below each record what was reached from it, each once.
+// writeImpact writes the dependency graph as an indented tree, expanding each record only once.
 func writeImpact(w io.Writer, graph *assetapi.ImpactView) {
 	nodes := map[string]*assetapi.ImpactNode{}
 	reached := map[string]bool{}
@@ -66,21 +66,21 @@ func writeImpact(w io.Writer, graph *assetapi.ImpactView) {
 				continue
 			}
 			next := nodes[edge.To]
-			line := strings.Repeat("  ", indent+1) + edge.Label + " " + called(next.Record)
+			line := strings.Repeat("  ", indent+1) + edge.Label + " " + numberAndTitle(next.Record)
 			switch {
 			case edge.Circle:
 				fmt.Fprintln(w, line+" (a circle)")
 			case reached[edge.To]:
 				fmt.Fprintln(w, line+" (see above)")
 			default:
-				fmt.Fprintln(w, line+underWay(next))
+				fmt.Fprintln(w, line+describeOpenWork(next))
 				write(next, indent+1)
 			}
 		}
 	}
 	for i := range graph.Nodes {
 		if node := &graph.Nodes[i]; node.Steps == 0 {
-			fmt.Fprintln(w, called(node.Record)+underWay(node))
+			fmt.Fprintln(w, numberAndTitle(node.Record)+describeOpenWork(node))
 			write(node, 0)
 		}
 	}
@@ -98,18 +98,18 @@ func writeImpact(w io.Writer, graph *assetapi.ImpactView) {
 	}
 }
 
-func called(one api.LinkedView) string {
+func numberAndTitle(one api.LinkedView) string {
 	return strings.TrimSpace(cmp.Or(one.Number, one.Provisional) + " " + one.Title)
 }
 
-// underWay names what is being done about a record.
-func underWay(node *assetapi.ImpactNode) string {
+// describeOpenWork lists in brackets the work in progress on a record, or returns "" if there is none.
+func describeOpenWork(node *assetapi.ImpactNode) string {
 	if node.WorkCount == 0 {
 		return ""
 	}
 	words := make([]string, 0, len(node.Work))
 	for _, one := range node.Work {
-		words = append(words, called(one))
+		words = append(words, numberAndTitle(one))
 	}
 	if more := node.WorkCount - len(node.Work); more > 0 {
 		words = append(words, strconv.Itoa(more)+" more")

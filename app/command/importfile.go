@@ -10,12 +10,12 @@ import (
 	"holdfast/backend/core/finding"
 )
 
-// openImport opens a file that somebody named, or says what is wrong with the name and what to do.
+// openImport opens a file for import. It refuses anything but a non-empty regular file, and says what to do instead.
 func openImport(path string) (*os.File, os.FileInfo, error) {
 	const op = "command.import"
 	file, err := os.Open(path)
 	if err != nil {
-		return nil, nil, unopened(path, err)
+		return nil, nil, openError(path, err)
 	}
 	info, err := file.Stat()
 	if err == nil && info.Mode().IsRegular() && info.Size() > 0 {
@@ -27,14 +27,15 @@ func openImport(path string) (*os.File, os.FileInfo, error) {
 	case err != nil:
 		return nil, nil, err
 	case info.IsDir():
-		return nil, nil, fault.Newf(fault.Invalid, op, "%s is a folder. Name one file in it.%s", path, example(path))
+		return nil, nil, fault.Newf(fault.Invalid, op, "%s is a folder. Name one file in it.%s", path, exampleFileHint(path))
 	case info.Mode().IsRegular():
 		return nil, nil, fault.Newf(fault.Invalid, op, "The file %s is empty. Save the list again, or choose another file.", path)
 	}
 	return nil, nil, fault.Newf(fault.Invalid, op, "%s is no file. Save the list in one, and name that.", path)
 }
 
-func unopened(path string, err error) error {
+// openError explains why a file cannot be opened, and suggests a similar name if it does not exist.
+func openError(path string, err error) error {
 	const op = "command.import"
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
@@ -42,7 +43,7 @@ func unopened(path string, err error) error {
 		if whole, err := filepath.Abs(folder); err == nil {
 			folder = whole
 		}
-		if meant := finding.Nearest(filepath.Base(path), filesIn(folder)); meant != "" {
+		if meant := finding.Nearest(filepath.Base(path), listFiles(folder)); meant != "" {
 			return fault.Newf(fault.NotFound, op, "There is no file %s in %s. Did you mean %s?", filepath.Base(path), folder, meant)
 		}
 		return fault.Newf(fault.NotFound, op, "There is no file %s in %s. Check the name and the folder.", filepath.Base(path), folder)
@@ -52,8 +53,8 @@ func unopened(path string, err error) error {
 	return fault.Wrap(err, fault.NotFound, op, "The file "+path+" cannot be read.")
 }
 
-// filesIn gives the names of the files in a folder; none where it cannot be read.
-func filesIn(folder string) []string {
+// listFiles returns the names of the files in a folder, or none if it cannot be read.
+func listFiles(folder string) []string {
 	var names []string
 	entries, _ := os.ReadDir(folder)
 	for _, entry := range entries {
@@ -64,9 +65,9 @@ func filesIn(folder string) []string {
 	return names
 }
 
-// example names a table in a folder.
-func example(folder string) string {
-	for _, name := range filesIn(folder) {
+// exampleFileHint returns a sentence that names an importable file in a folder, or "".
+func exampleFileHint(folder string) string {
+	for _, name := range listFiles(folder) {
 		switch filepath.Ext(name) {
 		case ".csv", ".xlsx", ".jsonl", ".json", ".txt":
 			return " For example " + filepath.Join(folder, name) + "."

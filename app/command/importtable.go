@@ -10,8 +10,8 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// openQuestion gives the first question that has to be answered before a table can be imported.
-func openQuestion(table *api.ImportTable) error {
+// unansweredQuestionError returns an error for the first question that must be answered before a table can be imported, or nil.
+func unansweredQuestionError(table *api.ImportTable) error {
 	if table == nil {
 		return nil
 	}
@@ -33,12 +33,12 @@ func openQuestion(table *api.ImportTable) error {
 	return nil
 }
 
-// printProposal says how a table is understood.
+// printProposal prints the proposed mapping of a table's columns and values, and the questions about it.
 func printProposal(w io.Writer, table *api.ImportTable) {
 	if table == nil {
 		return
 	}
-	if table.Kind != "" { // which it is, cannot be told before the file can be read
+	if table.Kind != "" { // the kind is unknown until the file can be read
 		fmt.Fprintf(w, "Each line becomes one record of kind %s.\n", table.Kind)
 	}
 	for _, column := range table.Columns {
@@ -55,7 +55,7 @@ func printProposal(w io.Writer, table *api.ImportTable) {
 		fmt.Fprintf(w, "  %-28s %-30s %s\n", column.Name, into, strings.Join(column.Samples, " | "))
 	}
 	for _, word := range table.Words {
-		fmt.Fprintf(w, "  %s %q: %s (%d)\n", strings.ReplaceAll(word.Field, "_", " "), word.Word, meaningOf(table, &word), word.Count)
+		fmt.Fprintf(w, "  %s %q: %s (%d)\n", strings.ReplaceAll(word.Field, "_", " "), word.Word, describeValueMapping(table, &word), word.Count)
 	}
 	for _, question := range table.Questions {
 		fmt.Fprintf(w, "Question: %s", question.About)
@@ -69,8 +69,8 @@ func printProposal(w io.Writer, table *api.ImportTable) {
 	}
 }
 
-// meaningOf says what becomes of a word.
-func meaningOf(table *api.ImportTable, word *api.ImportWord) string {
+// describeValueMapping says how a value in the file is imported.
+func describeValueMapping(table *api.ImportTable, word *api.ImportWord) string {
 	switch {
 	case word.Key != "":
 		return word.Key
@@ -86,8 +86,8 @@ func meaningOf(table *api.ImportTable, word *api.ImportWord) string {
 	return "unknown, and left out"
 }
 
-// warningSentences take the column and the number of rows.
-var warningSentences = map[string]string{
+// warningFormats are format strings that take the column and the number of rows.
+var warningFormats = map[string]string{
 	"unused_text": "The column %q holds text that is not imported (rows: %d). To keep it, map it to a field with --column.",
 	"unreadable":  "The column %q has values that could not be read and are not imported (rows: %d). Correct them, or map them with --word.",
 	"placeholder": "The column %q has placeholders, which identify no device and are not imported (rows: %d).",
@@ -98,13 +98,13 @@ var warningSentences = map[string]string{
 
 func printWarnings(w io.Writer, warnings []api.ImportWarning) {
 	for _, warning := range warnings {
-		sentence := fmt.Sprintf(warningSentences[warning.Cause], warning.Column, warning.Count)
+		sentence := fmt.Sprintf(warningFormats[warning.Cause], warning.Column, warning.Count)
 		fmt.Fprintf(w, "Warning: %s First in line %d: %q\n", sentence, warning.Line, warning.Sample)
 	}
 }
 
-// printLeftOut names the columns that say something and went nowhere.
-func printLeftOut(w io.Writer, table *api.ImportTable) {
+// printUnmappedColumns lists the columns that have data but were not imported.
+func printUnmappedColumns(w io.Writer, table *api.ImportTable) {
 	if table == nil {
 		return
 	}

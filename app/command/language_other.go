@@ -7,7 +7,7 @@ import (
 	"os"
 )
 
-// computerLanguage gives the locale that messages are wanted in.
-func computerLanguage() string {
+// systemLocale returns the user's locale for messages.
+func systemLocale() string {
 	return cmp.Or(os.Getenv("LC_ALL"), os.Getenv("LC_MESSAGES"), os.Getenv("LANG"))
 }

@@ -2,8 +2,8 @@ package command
 
 import "golang.org/x/sys/windows"
 
-// computerLanguage gives the language of the user's windows, "" where Windows does not tell.
-func computerLanguage() string {
+// systemLocale returns the user's display language, or "" if Windows does not report one.
+func systemLocale() string {
 	languages, err := windows.GetUserPreferredUILanguages(windows.MUI_LANGUAGE_NAME)
 	if err != nil || len(languages) == 0 {
 		return ""

@@ -27,8 +27,8 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// shownRows is how many records a list prints for people who did not say how many; scripts get all.
-const shownRows = 50
+// defaultRowLimit is how many records a list prints without --limit. CSV and JSON output has no default limit.
+const defaultRowLimit = 50
 
 type listFlags struct {
 	filters, columns []string
@@ -44,9 +44,9 @@ func (e *environment) listCommand() *cobra.Command {
 		Example: "  holdfast list incident --filter status:open --filter assignee:me\n  holdfast list service --csv --columns title,stage,owner",
 		RunE: func(c *cobra.Command, args []string) error {
 			if !c.Flags().Changed("limit") && !flags.csv && !e.asJSON {
-				flags.limit = shownRows
+				flags.limit = defaultRowLimit
 			}
-			return e.using(c.Context(), func(to *client) error { return e.listRecords(c.Context(), to, args[0], flags) })
+			return e.withClient(c.Context(), func(to *client) error { return e.listRecords(c.Context(), to, args[0], flags) })
 		},
 	}
 	c.Flags().StringArrayVar(&flags.filters, "filter", nil, "field:value, such as status:open, assignee:me or team:Network; give it again for more")
@@ -59,39 +59,39 @@ func (e *environment) listCommand() *cobra.Command {
 }
 
 func (e *environment) listRecords(ctx context.Context, to *client, name string, flags listFlags) error {
-	kind, err := kindCalled(ctx, to, name)
+	kind, err := findKind(ctx, to, name)
 	if err != nil {
 		return err
 	}
-	columns, err := columnsOf(kind, flags.columns)
+	columns, err := selectColumns(kind, flags.columns)
 	if err != nil {
 		return err
 	}
 	kinds := []string{kind.Name}
-	if isTickets(name) {
+	if isTicketsAlias(name) {
 		kinds = []string{ticket.Incident, ticket.Request}
 	}
 	list, err := fetchList(ctx, to, kinds, flags)
 	if err != nil {
 		return err
 	}
-	spoken, err := wordingOf(ctx, to)
+	labels, err := fetchLocalizer(ctx, to)
 	if err != nil {
 		return err
 	}
-	if !e.asJSON && len(list.Records) > 0 { // not on standard output, whose lines scripts take for records
-		defer fmt.Fprintf(e.Stderr, "Times are in %s.\n", spoken.zone)
+	if !e.asJSON && len(list.Records) > 0 { // not on standard output, where scripts take each line for a record
+		defer fmt.Fprintf(e.Stderr, "Times are in %s.\n", labels.zone)
 	}
 	if flags.csv {
 		if len(flags.columns) == 0 && kind.Prefix == "" {
-			columns = append(columns, column{name: columnKind, label: "Kind"}) // where no number tells an import what is listed
+			columns = append(columns, column{name: columnKind, label: "Kind"}) // without numbers, an import could not tell the kind
 		}
-		return writeCSV(e.Stdout, columns, list.Records, spoken.zone)
+		return writeCSV(e.Stdout, columns, list.Records, labels.zone)
 	}
 	for i := range columns {
-		columns[i].label = spoken.field(columns[i].name, columns[i].label)
+		columns[i].label = labels.fieldLabel(columns[i].name, columns[i].label)
 	}
-	if err := e.print(list, func(w io.Writer) { writeTable(w, columns, list.Records, spoken.zone) }); err != nil {
+	if err := e.print(list, func(w io.Writer) { writeTable(w, columns, list.Records, labels.zone) }); err != nil {
 		return err
 	}
 	if left := list.Total - len(list.Records); left > 0 {
@@ -100,7 +100,7 @@ func (e *environment) listRecords(ctx context.Context, to *client, name string, 
 	return nil
 }
 
-// fetchList gets as many pages as it takes.
+// fetchList fetches pages until it has all records or has reached the limit.
 func fetchList(ctx context.Context, to *client, kinds []string, flags listFlags) (*api.RecordList, error) {
 	query := url.Values{"kind": kinds, "filter": flags.filters, "sort": {flags.sort}, "q": {flags.text}}
 	whole := &api.RecordList{Records: []api.RecordRow{}}
@@ -123,24 +123,24 @@ func fetchList(ctx context.Context, to *client, kinds []string, flags listFlags)
 	}
 }
 
-// isTickets tells the name of the window's list of incidents and requests.
-func isTickets(word string) bool {
+// isTicketsAlias reports whether a word names the combined list of incidents and requests.
+func isTicketsAlias(word string) bool {
 	return strings.EqualFold(word, "ticket") || strings.EqualFold(word, "tickets")
 }
 
-// kindCalled finds a kind by the name or label that somebody typed, in the singular or plural.
-func kindCalled(ctx context.Context, to *client, word string) (*api.KindDetail, error) {
+// findKind finds a kind by its label, or by its name in the singular or plural.
+func findKind(ctx context.Context, to *client, word string) (*api.KindDetail, error) {
 	var all api.KindList
 	if err := to.call(ctx, http.MethodGet, "/kinds", nil, &all); err != nil {
 		return nil, err
 	}
-	if isTickets(word) {
+	if isTicketsAlias(word) {
 		word = ticket.Incident
 	}
 	names := make([]string, 0, len(all.Kinds))
 	for i := range all.Kinds {
 		kind := &all.Kinds[i]
-		if strings.EqualFold(word, kind.Name) || strings.EqualFold(word, kind.Label) || strings.EqualFold(word, several(kind.Name)) {
+		if strings.EqualFold(word, kind.Name) || strings.EqualFold(word, kind.Label) || strings.EqualFold(word, pluralKindName(kind.Name)) {
 			return kind, nil
 		}
 		names = append(names, kind.Name)
@@ -148,8 +148,8 @@ func kindCalled(ctx context.Context, to *client, word string) (*api.KindDetail, 
 	return nil, fault.Newf(fault.Invalid, "command.kind", "There is no kind of record called %q. There are: %s.", word, strings.Join(names, ", "))
 }
 
-// several gives a kind's name in the plural.
-func several(kind string) string {
+// pluralKindName returns the plural of a kind's name.
+func pluralKindName(kind string) string {
 	if kind == identity.Person {
 		return "people"
 	}
@@ -167,7 +167,7 @@ func writeTable(w io.Writer, columns []column, records []api.RecordRow, zone *ti
 		for _, c := range columns {
 			words := strings.Join(strings.Fields(text(c)), " ")
 			if at, err := time.Parse(time.RFC3339, words); err == nil {
-				words = atMinute(&at, zone)
+				words = formatMinute(&at, zone)
 			}
 			cells = append(cells, words)
 		}
@@ -175,7 +175,7 @@ func writeTable(w io.Writer, columns []column, records []api.RecordRow, zone *ti
 	}
 	line(func(c column) string { return strings.ToUpper(c.label) })
 	for i := range records {
-		line(func(c column) string { return cell(&records[i], c, zone) })
+		line(func(c column) string { return formatCell(&records[i], c, zone) })
 	}
 }
 
@@ -191,9 +191,9 @@ func writeCSV(w io.Writer, columns []column, records []api.RecordRow, zone *time
 	for i := range records {
 		for at, c := range columns {
 			if c.dateOnly { // scripts parse these cells as RFC 3339
-				row[at] = dateOnly(records[i].Words[c.name], time.RFC3339, zone)
+				row[at] = formatDate(records[i].Words[c.name], time.RFC3339, zone)
 			} else {
-				row[at] = tabular.GuardText(cell(&records[i], c, zone))
+				row[at] = tabular.GuardText(formatCell(&records[i], c, zone))
 			}
 		}
 		if err := out.Write(row); err != nil {
@@ -209,28 +209,28 @@ func (e *environment) showCommand() *cobra.Command {
 		Use: "show NUMBER", Short: "Show one record with all its fields", Args: oneArg("a record's number"),
 		Example: "  holdfast show INC-LYO-00042\n  holdfast show 42",
 		RunE: func(c *cobra.Command, args []string) error {
-			return e.using(c.Context(), func(to *client) error {
-				found, err := recordCalled(c.Context(), to, args[0], "")
+			return e.withClient(c.Context(), func(to *client) error {
+				found, err := findRecord(c.Context(), to, args[0], "")
 				if err != nil {
 					return err
 				}
-				links, err := linksOf(c.Context(), to, found.ID)
+				links, err := fetchLinks(c.Context(), to, found.ID)
 				if err != nil {
 					return err
 				}
-				spoken, err := wordingOf(c.Context(), to)
+				labels, err := fetchLocalizer(c.Context(), to)
 				if err != nil {
 					return err
 				}
-				return e.print(found, func(w io.Writer) { writeRecord(w, found, links, spoken) })
+				return e.print(found, func(w io.Writer) { writeRecord(w, found, links, labels) })
 			})
 		},
 	}
 }
 
-// recordCalled finds a record by id, number, former number or exact title; kind narrows that, "" for any.
-func recordCalled(ctx context.Context, to *client, word, kind string) (*api.RecordDetail, error) {
-	id, err := idOf(ctx, to, word, kind)
+// findRecord fetches a record by id, number, former number or exact title. kind restricts the search unless it is "".
+func findRecord(ctx context.Context, to *client, word, kind string) (*api.RecordDetail, error) {
+	id, err := resolveRecordID(ctx, to, word, kind)
 	if err != nil {
 		return nil, err
 	}
@@ -238,8 +238,8 @@ func recordCalled(ctx context.Context, to *client, word, kind string) (*api.Reco
 	return &found, to.call(ctx, http.MethodGet, "/records/"+id, nil, &found)
 }
 
-// inWords writes a value of parts, such as the facts that another tool had of a ticket.
-func inWords(value any, zone *time.Location) string {
+// formatValue formats a JSON value as text, including nested ones such as the details imported from another tool.
+func formatValue(value any, zone *time.Location) string {
 	switch value := value.(type) {
 	case bool:
 		if value {
@@ -249,58 +249,58 @@ func inWords(value any, zone *time.Location) string {
 	case map[string]any:
 		parts := make([]string, 0, len(value))
 		for _, name := range slices.Sorted(maps.Keys(value)) {
-			parts = append(parts, strings.ReplaceAll(name, "_", " ")+" "+inWords(value[name], zone))
+			parts = append(parts, strings.ReplaceAll(name, "_", " ")+" "+formatValue(value[name], zone))
 		}
 		return strings.Join(parts, ", ")
 	case []any:
 		parts := make([]string, 0, len(value))
 		for _, part := range value {
-			parts = append(parts, inWords(part, zone))
+			parts = append(parts, formatValue(part, zone))
 		}
 		return strings.Join(parts, ", ")
 	case float64:
 		return strconv.FormatFloat(value, 'f', -1, 64)
 	case string:
-		return dateOrMinute(value, zone)
+		return formatDateOrMinute(value, zone)
 	}
 	return fmt.Sprint(value)
 }
 
-// linksOf gives what a record has to do with others, whichever side said it.
-func linksOf(ctx context.Context, to *client, id string) ([]api.LinkView, error) {
+// fetchLinks returns a record's links in both directions.
+func fetchLinks(ctx context.Context, to *client, id string) ([]api.LinkView, error) {
 	var found api.LinkList
 	err := to.call(ctx, http.MethodGet, "/records/"+id+"/links", nil, &found)
 	return found.Links, err
 }
 
-func writeRecord(w io.Writer, found *api.RecordDetail, links []api.LinkView, spoken wording) {
+func writeRecord(w io.Writer, found *api.RecordDetail, links []api.LinkView, labels localizer) {
 	number := found.Provisional
 	if found.Number != nil {
 		number = *found.Number
 	}
 	fmt.Fprintln(w, strings.TrimSpace(number+"  "+found.Title))
 	out := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	opened := atMinute(&found.CreatedAt, spoken.zone)
+	opened := formatMinute(&found.CreatedAt, labels.zone)
 	if found.CreatedBy != nil && opened != "" {
-		opened += " " + spoken.word("by") + " " + found.CreatedBy.Title
+		opened += " " + labels.translate("by") + " " + found.CreatedBy.Title
 	}
-	for _, at := range []struct{ label, moment string }{{"Opened", opened}, {"Changed", atMinute(&found.ChangedAt, spoken.zone)}} {
+	for _, at := range []struct{ label, moment string }{{"Opened", opened}, {"Changed", formatMinute(&found.ChangedAt, labels.zone)}} {
 		if at.moment != "" {
-			fmt.Fprintf(out, "  %s\t%s\n", spoken.word(at.label), at.moment)
+			fmt.Fprintf(out, "  %s\t%s\n", labels.translate(at.label), at.moment)
 		}
 	}
 	for _, field := range found.Fields {
 		if field.Type == string(record.TypeLink) {
-			continue // it holds only what was said on this side
+			continue // the field only holds the links that were made from this record
 		}
 		words := field.Display
 		if _, flag := field.Value.(bool); flag || words == "" && field.Value != nil {
-			words = spoken.word(inWords(field.Value, spoken.zone))
+			words = labels.translate(formatValue(field.Value, labels.zone))
 		}
 		if field.Day {
-			words = dateOnly(words, time.DateOnly, spoken.zone)
+			words = formatDate(words, time.DateOnly, labels.zone)
 		} else if field.Type == string(record.TypeInstant) {
-			words = dateOrMinute(words, spoken.zone)
+			words = formatDateOrMinute(words, labels.zone)
 		}
 		if field.Type == string(record.TypeMarkdown) {
 			words = markdown.Unescape(words)
@@ -308,21 +308,21 @@ func writeRecord(w io.Writer, found *api.RecordDetail, links []api.LinkView, spo
 		if members, set := field.Value.([]any); words == "" || set && len(members) == 0 {
 			continue
 		}
-		fmt.Fprintf(out, "  %s\t%s\n", spoken.field(field.Name, field.Label), strings.ReplaceAll(words, "\n", "\n  \t"))
+		fmt.Fprintf(out, "  %s\t%s\n", labels.fieldLabel(field.Name, field.Label), strings.ReplaceAll(words, "\n", "\n  \t"))
 	}
 	for _, link := range links {
 		fmt.Fprintf(
 			out,
 			"  %s\t%s %s\n",
-			spoken.field(record.FieldLinks, "Links"),
-			spoken.word(link.Label),
+			labels.fieldLabel(record.FieldLinks, "Links"),
+			labels.translate(link.Label),
 			strings.TrimSpace(cmp.Or(link.Record.Number, link.Record.Provisional)+" "+link.Record.Title),
 		)
 	}
 	for _, other := range found.DuplicateOf {
-		fmt.Fprintf(out, "  %s\t%s\n", spoken.word("May be a duplicate of"), strings.TrimSpace(other.Number+" "+other.Title))
+		fmt.Fprintf(out, "  %s\t%s\n", labels.translate("May be a duplicate of"), strings.TrimSpace(other.Number+" "+other.Title))
 	}
-	fmt.Fprintf(out, "  %s\t%s\n", spoken.word("Times shown in"), spoken.zone)
+	fmt.Fprintf(out, "  %s\t%s\n", labels.translate("Times shown in"), labels.zone)
 	out.Flush()
 	for _, entry := range found.Conversation {
 		by := "Holdfast"
@@ -332,15 +332,15 @@ func writeRecord(w io.Writer, found *api.RecordDetail, links []api.LinkView, spo
 		fmt.Fprintf(
 			w,
 			"  %s, %s, %s: %s\n",
-			atMinute(&entry.At, spoken.zone),
+			formatMinute(&entry.At, labels.zone),
 			by,
-			spoken.word(entry.Kind),
+			labels.translate(entry.Kind),
 			strings.ReplaceAll(markdown.Unescape(entry.Text), "\n", "\n    "),
 		)
 	}
 	for _, step := range found.Next {
 		if step.Allowed {
-			fmt.Fprintf(w, "  %s: %s (%s)\n", spoken.word("next"), step.Label, step.To)
+			fmt.Fprintf(w, "  %s: %s (%s)\n", labels.translate("next"), step.Label, step.To)
 		}
 	}
 }

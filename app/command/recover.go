@@ -21,7 +21,7 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// recoveryKeyVariable names the recovery key in the environment: other users of the computer can read flags.
+// recoveryKeyVariable is the environment variable for the recovery key, because other users of the computer can read command lines.
 const recoveryKeyVariable = "HOLDFAST_RECOVERY_KEY"
 
 func (e *environment) recoverCommand() *cobra.Command {
@@ -33,10 +33,10 @@ func (e *environment) recoverCommand() *cobra.Command {
 			"This device becomes the first node of a new generation, with all that it holds. The nodes of the lost group take no part any more, should they come back; what they\n" +
 			"and the other devices hold beyond it is brought in when they meet. Holdfast must not run on the data folder meanwhile.",
 		RunE: func(c *cobra.Command, _ []string) error {
-			if !holdsSite(e.data) {
-				return e.noSite()
+			if !hasSite(e.data) {
+				return e.noSiteError()
 			}
-			text, err := recoveryKeyOf(key)
+			text, err := readRecoveryKey(key)
 			if err != nil {
 				return err
 			}
@@ -70,8 +70,8 @@ func (e *environment) rejoinCommand() *cobra.Command {
 			"It waits until a node of the cluster holds everything that only this one had; Ctrl+C before that changes nothing. Then all that it held is set aside inside its data\n" +
 			"folder, and it joins as a new device. Holdfast must not run on the data folder meanwhile. Should it be interrupted, run it again, with a new invite when that one is used up.",
 		RunE: func(c *cobra.Command, args []string) error {
-			if !holdsSite(e.data) {
-				return e.noSite()
+			if !hasSite(e.data) {
+				return e.noSiteError()
 			}
 			config := program.Config{Data: e.data, Version: e.Version, Listen: listen, Advertise: advertise, Keys: e.keys(), Log: e.quietLogger()}
 			done, err := recovery.Rejoin(c.Context(), program.ForRecovery(config), args[0], func(sentence string) { fmt.Fprintln(e.Stderr, sentence) })
@@ -81,7 +81,7 @@ func (e *environment) rejoinCommand() *cobra.Command {
 			return e.print(done, func(w io.Writer) {
 				fmt.Fprintf(w, "This device belongs to %s again, as a new node in generation %s. Start it on this folder now.\n", done.Cluster, done.Generation)
 				fmt.Fprintf(w, "Everything that it held before is in %s; remove that once you are sure that you do not need it.\n", done.Aside)
-				showRecovery(w, done.Recovery)
+				printRecoveryCode(w, done.Recovery)
 			})
 		},
 	}
@@ -90,8 +90,8 @@ func (e *environment) rejoinCommand() *cobra.Command {
 	return c
 }
 
-// recoveryKeyOf gives the key that was named, or that a named file or the environment holds.
-func recoveryKeyOf(named string) (string, error) {
+// readRecoveryKey resolves --recovery-key, which is a file name or the key itself. Without the flag it reads the environment.
+func readRecoveryKey(named string) (string, error) {
 	if named == "" {
 		return os.Getenv(recoveryKeyVariable), nil
 	}
@@ -115,16 +115,16 @@ func printRecovered(w io.Writer, done *recovery.Recovered) {
 	for _, s := range done.Spaces {
 		fmt.Fprintf(table, "%s\t%d\t%.16s\n", s.Space, s.Commit, s.Digest)
 	}
-	// The table only fails when the terminal does.
+	// Flushing only fails if the terminal does.
 	_ = table.Flush()
 	if done.Pending > 0 {
-		fmt.Fprintf(w, "\n%s here to be agreed at the next start.", counted(done.Pending, "change waits", "changes wait"))
+		fmt.Fprintf(w, "\n%s here to be agreed at the next start.", pluralise(done.Pending, "change waits", "changes wait"))
 	}
 	if done.Former > 0 {
 		fmt.Fprintf(
 			w,
 			"\n%s part no more. Whichever comes back hands over what only it has.\n",
-			counted(done.Former, "node of before takes", "nodes of before take"),
+			pluralise(done.Former, "node of before takes", "nodes of before take"),
 		)
 	}
 	fmt.Fprintln(w, "Start Holdfast on this folder now; then add nodes with invites.")
@@ -136,7 +136,7 @@ func (e *environment) recoveryKeyCommand() *cobra.Command {
 		Use: "recovery-key", Short: "Make a new key with which the cluster can be recovered", Args: noArgs,
 		Long: "Make a new key with which the cluster can be recovered when most of its nodes are lost. The one before is void. It is made on a node.",
 		RunE: func(c *cobra.Command, _ []string) error {
-			return e.writing(c.Context(), func(to *client) error { return e.makeRecoveryKey(c.Context(), to, file) })
+			return e.withWritingClient(c.Context(), func(to *client) error { return e.makeRecoveryKey(c.Context(), to, file) })
 		},
 	}
 	recoveryKeyFlag(c, &file)
@@ -147,20 +147,20 @@ func recoveryKeyFlag(c *cobra.Command, file *string) {
 	c.Flags().StringVar(file, "recovery-key", "", "file to write the cluster's recovery key to, instead of showing it")
 }
 
-// makeRecoveryKey makes a recovery key of the cluster, and writes it to a file or shows it.
+// makeRecoveryKey creates a new recovery key for the cluster, and writes it to a file or prints it.
 func (e *environment) makeRecoveryKey(ctx context.Context, to *client, file string) error {
 	var made api.RecoveryKey
 	if err := to.call(ctx, http.MethodPost, "/sync/recovery-key", nil, &made); err != nil {
 		return err
 	}
 	if file != "" {
-		return keepRecoveryKey(file, made.Key)
+		return writeRecoveryKeyFile(file, made.Key)
 	}
-	showRecoveryKey(e.Stderr, made.Key) // what is printed is for scripts
+	printRecoveryKey(e.Stderr, made.Key) // standard output is for scripts
 	return nil
 }
 
-func keepRecoveryKey(file, key string) error {
+func writeRecoveryKeyFile(file, key string) error {
 	err := diskfile.Create(file, []byte(key+"\n"), 0o600)
 	if errors.Is(err, fs.ErrExist) {
 		return fault.Wrap(
@@ -178,7 +178,7 @@ func keepRecoveryKey(file, key string) error {
 	)
 }
 
-func showRecoveryKey(w io.Writer, key string) {
+func printRecoveryKey(w io.Writer, key string) {
 	fmt.Fprintf(w, "The cluster's recovery key is\n\n    %s\n\n"+
 		"Write it down and keep it in a safe place, away from the nodes: it is not shown again. With it and any one device, the cluster is begun anew when its nodes are lost.\n", key)
 }

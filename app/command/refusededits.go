@@ -18,9 +18,9 @@ func (c *client) markEdits(ctx context.Context) {
 	}
 }
 
-// refusal gives the error of a command whose edits the leader parked, or nil. Commands that name their records are not failed by the
-// edits of another command that runs at the same time.
-func (c *client) refusal(refused []api.RefusedEdit) error {
+// refusedEditsError returns an error if the leader parked any of the command's edits. Commands that name their records do not fail
+// because of edits that another command makes at the same time.
+func (c *client) refusedEditsError(refused []api.RefusedEdit) error {
 	refused = slices.DeleteFunc(refused, func(edit api.RefusedEdit) bool {
 		return len(c.records) > 0 && !slices.ContainsFunc(edit.Records, func(id string) bool { return slices.Contains(c.records, id) })
 	})
@@ -30,6 +30,6 @@ func (c *client) refusal(refused []api.RefusedEdit) error {
 	reason := refused[0].Reason
 	return fault.Newf(
 		fault.Code(reason.Code), "command.settled", "%s not applied and kept for review. %s",
-		counted(len(refused), "edit was", "edits were"), reason.Sentence,
+		pluralise(len(refused), "edit was", "edits were"), reason.Sentence,
 	)
 }

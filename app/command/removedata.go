@@ -34,11 +34,11 @@ func (e *environment) removeDataCommand() *cobra.Command {
 				return fault.New(fault.Conflict, removeDataOp, planned.Unshared+" Nothing was deleted. To delete it all the same, add --lose-changes.")
 			}
 			if yes {
-				if err := planned.carryOut(c.Context()); err != nil {
+				if err := planned.execute(c.Context()); err != nil {
 					return err
 				}
 			}
-			return e.print(planned, planned.tell)
+			return e.print(planned, planned.print)
 		},
 	}
 	c.Flags().BoolVar(&yes, "yes", false, "delete it, for good")
@@ -55,21 +55,22 @@ type removal struct {
 	Deleted  bool     `json:"deleted"`
 }
 
-// planRemoval deletes nothing. All windows of a person share the web view's folders, so these go only with the usual data folder.
+// planRemoval lists what would be deleted. All of a user's windows share the web view's folders, so those are only included for the
+// default data folder.
 func (e *environment) planRemoval(ctx context.Context, withWebView bool) (*removal, error) {
 	folder, err := filepath.Abs(e.data)
 	if err != nil || !isDataFolder(folder) {
 		return nil, fault.New(fault.NotFound, removeDataOp,
 			e.data+" is no data folder of Holdfast that you can read, so nothing was deleted. If the data is elsewhere, name that folder with --data.")
 	}
-	release, err := holdIdle(ctx, folder)
+	release, err := lockIdleFolder(ctx, folder)
 	if err != nil {
 		return nil, err
 	}
 	release()
-	// This opens the folder, which may add to it: it goes before the listing.
-	planned := &removal{Folder: folder, Unshared: e.unshared(ctx)}
-	if planned.Paths, planned.Stays, err = partsOf(folder); err != nil {
+	// Checking for unsynced data opens the folder, which may add files, so it comes before the listing.
+	planned := &removal{Folder: folder, Unshared: e.unsyncedWarning(ctx)}
+	if planned.Paths, planned.Stays, err = classifyEntries(folder); err != nil {
 		return nil, fault.Wrap(err, fault.ReadOnly, removeDataOp, "The folder "+folder+" cannot be read, so nothing was deleted. Check its permissions.")
 	}
 	if withWebView {
@@ -78,8 +79,9 @@ func (e *environment) planRemoval(ctx context.Context, withWebView bool) (*remov
 	return planned, ctx.Err()
 }
 
-// holdIdle refuses a folder on which Holdfast runs, and keeps it from starting there until release is called. Before a site is begun there is no store to lock.
-func holdIdle(ctx context.Context, folder string) (release func(), err error) {
+// lockIdleFolder fails if Holdfast is running on a folder, and keeps it from starting there until release is called. A folder without a
+// site has no store to lock.
+func lockIdleFolder(ctx context.Context, folder string) (release func(), err error) {
 	running := fault.New(fault.InUse, removeDataOp, "Holdfast runs on "+folder+", so nothing was deleted. Quit it, then give the command again.")
 	if _, answers := browser.DialControl(ctx, folder); answers {
 		return nil, running
@@ -87,29 +89,29 @@ func holdIdle(ctx context.Context, folder string) (release func(), err error) {
 	if _, err := os.Stat(filepath.Join(folder, "store")); errors.Is(err, fs.ErrNotExist) {
 		return func() {}, nil
 	}
-	held, err := store.Hold(filepath.Join(folder, "store"))
+	lock, err := store.Hold(filepath.Join(folder, "store"))
 	if fault.Is(err, fault.InUse) {
 		return nil, running
 	}
 	if err != nil {
 		return nil, err
 	}
-	return func() { _ = held.Close() }, nil
+	return func() { _ = lock.Close() }, nil
 }
 
-func (r *removal) carryOut(ctx context.Context) error {
-	release, err := holdIdle(ctx, r.Folder)
+func (r *removal) execute(ctx context.Context) error {
+	release, err := lockIdleFolder(ctx, r.Folder)
 	if err != nil {
 		return err
 	}
 	defer release()
-	if runtime.GOOS == "windows" { // it deletes no file that is open, also not the lock
+	if runtime.GOOS == "windows" { // Windows cannot delete open files, including the lock
 		release()
 	}
 	for _, path := range r.Paths {
 		remove := os.RemoveAll
 		if path == r.Folder {
-			remove = os.Remove // what somebody put there since the listing was never named
+			remove = os.Remove // files that were added since the listing must stay
 		}
 		if err := remove(path); err != nil {
 			return fault.Wrap(err, fault.ReadOnly, removeDataOp, path+" cannot be deleted. Check its permissions and give the command again, or delete it yourself.")
@@ -119,7 +121,7 @@ func (r *removal) carryOut(ctx context.Context) error {
 	return nil
 }
 
-func (r *removal) tell(w io.Writer) {
+func (r *removal) print(w io.Writer) {
 	if r.Deleted {
 		printPaths(w, "Deleted:", r.Paths)
 	} else {

@@ -15,8 +15,8 @@ import (
 	"holdfast/app/program"
 )
 
-// ownHome lets all of a person's folders lie in a temporary one, and gives the usual data folder there.
-func ownHome(t *testing.T) (home, data string) {
+// useTempHome points all of the user's folders at a temporary one, and returns it with the default data folder inside it.
+func useTempHome(t *testing.T) (home, data string) {
 	t.Helper()
 	home = t.TempDir()
 	for _, variable := range []string{"HOME", "USERPROFILE", "AppData", "LocalAppData", "XDG_CONFIG_HOME"} {
@@ -31,129 +31,129 @@ func ownHome(t *testing.T) (home, data string) {
 	return home, filepath.Join(around, "Holdfast")
 }
 
-func opens(t *testing.T, folder string) *program.Program {
+func openProgram(t *testing.T, folder string) *program.Program {
 	t.Helper()
 	p, err := program.Open(t.Context(), program.Config{Data: folder, Listen: "127.0.0.1:0", Log: slog.New(slog.DiscardHandler)})
-	succeeds(t, err)
+	must(t, err)
 	return p
 }
 
-func founds(t *testing.T, folder string) *program.Program {
+func createSite(t *testing.T, folder string) *program.Program {
 	t.Helper()
-	p := opens(t, folder)
+	p := openProgram(t, folder)
 	_, err := p.Found(t.Context(), api.FirstSite{Name: "Lyon", Code: "LYO", Person: "Ana"})
-	succeeds(t, err)
+	must(t, err)
 	return p
 }
 
-func succeeds(t *testing.T, err error) {
+func must(t *testing.T, err error) {
 	t.Helper()
 	if err != nil {
 		t.Fatal(err)
 	}
 }
 
-func puts(t *testing.T, parts ...string) string {
+func createFile(t *testing.T, parts ...string) string {
 	t.Helper()
 	file := filepath.Join(parts...)
-	succeeds(t, os.MkdirAll(filepath.Dir(file), 0o700))
-	succeeds(t, os.WriteFile(file, nil, 0o600))
+	must(t, os.MkdirAll(filepath.Dir(file), 0o700))
+	must(t, os.WriteFile(file, nil, 0o600))
 	return file
 }
 
-// answers runs a command, which has to end with a code and to say some words.
-func answers(t *testing.T, code int, words string, args ...string) string {
+// expectOutput runs a command, checks its exit code and that its output contains a text, and returns the output.
+func expectOutput(t *testing.T, code int, words string, args ...string) string {
 	t.Helper()
-	var said bytes.Buffer
-	got := command.Execute(t.Context(), command.Program{Stdout: &said, Stderr: &said}, args)
-	if got != code || !strings.Contains(said.String(), words) {
-		t.Fatalf("%v ends with %d, and should with %d and %q:\n%s", args, got, code, words, &said)
+	var output bytes.Buffer
+	got := command.Execute(t.Context(), command.Program{Stdout: &output, Stderr: &output}, args)
+	if got != code || !strings.Contains(output.String(), words) {
+		t.Fatalf("%v ends with %d, and should with %d and %q:\n%s", args, got, code, words, &output)
 	}
-	return said.String()
+	return output.String()
 }
 
-func there(path string) bool {
+func exists(path string) bool {
 	_, err := os.Lstat(path)
 	return err == nil
 }
 
 func TestTheOnlyCopyOfASiteGoesOnlyWhenThatIsConfirmed(t *testing.T) {
-	home, data := ownHome(t)
-	cached := puts(t, home, "cache", "holdfast", "WebKitCache", "page")
-	notWebKits := puts(t, home, "share", "holdfast", "letter.txt")
-	succeeds(t, founds(t, data).Close())
-	said := answers(t, command.ExitDone, "Warning: This device knows no other one", "remove-data")
+	home, data := useTempHome(t)
+	cached := createFile(t, home, "cache", "holdfast", "WebKitCache", "page")
+	notWebKits := createFile(t, home, "share", "holdfast", "letter.txt")
+	must(t, createSite(t, data).Close())
+	output := expectOutput(t, command.ExitDone, "Warning: This device knows no other one", "remove-data")
 	entries, err := os.ReadDir(data)
-	succeeds(t, err)
+	must(t, err)
 	for _, entry := range entries {
-		if !strings.Contains(said, filepath.Join(data, entry.Name())+"\n") {
-			t.Errorf("%s is not named:\n%s", entry.Name(), said)
+		if !strings.Contains(output, filepath.Join(data, entry.Name())+"\n") {
+			t.Errorf("%s is not named:\n%s", entry.Name(), output)
 		}
 	}
-	answers(t, command.ExitDone, "Nothing was deleted", "remove-data", "--lose-changes")
-	answers(t, command.ExitFailed, "add --lose-changes", "remove-data", "--yes")
-	if !there(filepath.Join(data, "store")) || !there(cached) {
+	expectOutput(t, command.ExitDone, "Nothing was deleted", "remove-data", "--lose-changes")
+	expectOutput(t, command.ExitFailed, "add --lose-changes", "remove-data", "--yes")
+	if !exists(filepath.Join(data, "store")) || !exists(cached) {
 		t.Fatal("something was deleted without a confirmation")
 	}
-	said = answers(t, command.ExitDone, "Deleted:", "remove-data", "--yes", "--lose-changes")
-	if there(data) || !there(notWebKits) || there(cached) == (runtime.GOOS == "linux") {
-		t.Errorf("not exactly Holdfast's folders are gone:\n%s", said)
+	output = expectOutput(t, command.ExitDone, "Deleted:", "remove-data", "--yes", "--lose-changes")
+	if exists(data) || !exists(notWebKits) || exists(cached) == (runtime.GOOS == "linux") {
+		t.Errorf("not exactly Holdfast's folders are gone:\n%s", output)
 	}
 }
 
 func TestRemovingDataWarnsOfChangesThatWait(t *testing.T) {
-	home, _ := ownHome(t)
-	first := founds(t, filepath.Join(home, "first"))
+	home, _ := useTempHome(t)
+	first := createSite(t, filepath.Join(home, "first"))
 	invite, err := first.Services().Sync.Invite(t.Context(), api.InviteWish{Role: "desktop", Hours: 1})
-	succeeds(t, err)
+	must(t, err)
 	laptop := filepath.Join(home, "laptop")
-	second := opens(t, laptop)
+	second := openProgram(t, laptop)
 	_, err = second.Join(t.Context(), api.Joining{Invite: invite.Text, Person: "Ben"})
-	succeeds(t, err)
-	succeeds(t, second.Close())
+	must(t, err)
+	must(t, second.Close())
 	create := []string{"new", "incident", "title=Printer jams", "caller=Ben", "channel=phone", "--data", laptop}
-	answers(t, command.ExitDone, "", create...)
-	succeeds(t, first.Close())
-	answers(t, command.ExitDone, "others rely on it", "remove-data", "--data", filepath.Join(home, "first"))
-	answers(t, command.ExitDone, "again with --yes.", "remove-data", "--data", laptop)
-	answers(t, command.ExitDone, "", append(create, "--wait", "0")...)
-	answers(t, command.ExitFailed, "1 change waits", "remove-data", "--yes", "--data", laptop)
+	expectOutput(t, command.ExitDone, "", create...)
+	must(t, first.Close())
+	expectOutput(t, command.ExitDone, "others rely on it", "remove-data", "--data", filepath.Join(home, "first"))
+	expectOutput(t, command.ExitDone, "again with --yes.", "remove-data", "--data", laptop)
+	expectOutput(t, command.ExitDone, "", append(create, "--wait", "0")...)
+	expectOutput(t, command.ExitFailed, "1 change waits", "remove-data", "--yes", "--data", laptop)
 }
 
 func TestRemovingDataLeavesWhatIsNotHoldfasts(t *testing.T) {
-	home, data := ownHome(t)
-	succeeds(t, opens(t, data).Close())
-	stays := []string{puts(t, data, "backup.age"), puts(t, data, "before-the-move", "notes"), puts(t, home, "cache", "holdfast", "WebKitCache", "page")}
+	home, data := useTempHome(t)
+	must(t, openProgram(t, data).Close())
+	stays := []string{createFile(t, data, "backup.age"), createFile(t, data, "before-the-move", "notes"), createFile(t, home, "cache", "holdfast", "WebKitCache", "page")}
 	if link := filepath.Join(data, "bundles"); os.Symlink(filepath.Join(home, "disk"), link) == nil {
-		stays = append(stays, link, puts(t, home, "disk", "file"))
+		stays = append(stays, link, createFile(t, home, "disk", "file"))
 	}
-	aside := puts(t, data, "rolled-back-20260101T120000", "store", "FORMAT")
-	answers(t, command.ExitDone, "This stays", "remove-data", "--yes", "--lose-changes", "--data", data)
+	aside := createFile(t, data, "rolled-back-20260101T120000", "store", "FORMAT")
+	expectOutput(t, command.ExitDone, "This stays", "remove-data", "--yes", "--lose-changes", "--data", data)
 	for _, path := range stays {
-		if !there(path) {
+		if !exists(path) {
 			t.Errorf("%s is gone", path)
 		}
 	}
-	if there(aside) || there(filepath.Join(data, "device")) {
+	if exists(aside) || exists(filepath.Join(data, "device")) {
 		t.Error("data is left")
 	}
 }
 
 func TestRemovingDataRefusesOtherFoldersAndThoseInUse(t *testing.T) {
-	home, data := ownHome(t)
-	letter := puts(t, home, "papers", "drafts", "letter")
-	puts(t, home, "papers", "device", "key")
+	home, data := useTempHome(t)
+	letter := createFile(t, home, "papers", "drafts", "letter")
+	createFile(t, home, "papers", "device", "key")
 	for _, folder := range []string{filepath.Join(home, "papers"), letter, data} {
-		answers(t, command.ExitFailed, "is no data folder", "remove-data", "--yes", "--lose-changes", "--data", folder)
+		expectOutput(t, command.ExitFailed, "is no data folder", "remove-data", "--yes", "--lose-changes", "--data", folder)
 	}
-	running := founds(t, data)
-	answers(t, command.ExitFailed, "Quit it", "remove-data", "--yes", "--lose-changes")
-	succeeds(t, running.Close())
+	running := createSite(t, data)
+	expectOutput(t, command.ExitFailed, "Quit it", "remove-data", "--yes", "--lose-changes")
+	must(t, running.Close())
 	withoutSite := filepath.Join(home, "new")
-	succeeds(t, opens(t, withoutSite).Close())
-	serving(t, withoutSite, http.NotFoundHandler())
-	answers(t, command.ExitFailed, "Quit it", "remove-data", "--yes", "--data", withoutSite)
-	if !there(letter) || !there(filepath.Join(data, "store")) || !there(filepath.Join(withoutSite, "device")) {
+	must(t, openProgram(t, withoutSite).Close())
+	serveControl(t, withoutSite, http.NotFoundHandler())
+	expectOutput(t, command.ExitFailed, "Quit it", "remove-data", "--yes", "--data", withoutSite)
+	if !exists(letter) || !exists(filepath.Join(data, "store")) || !exists(filepath.Join(withoutSite, "device")) {
 		t.Error("something was deleted")
 	}
 }

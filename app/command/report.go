@@ -42,19 +42,19 @@ func (e *environment) reportCommand() *cobra.Command {
 					query.Set(name, *value)
 				}
 			}
-			return e.using(c.Context(), func(to *client) error {
+			return e.withClient(c.Context(), func(to *client) error {
 				if len(args) == 0 {
-					return e.printFigures(c.Context(), to, "/reports?"+query.Encode())
+					return e.printMetricList(c.Context(), to, "/reports?"+query.Encode())
 				}
 				path := "/reports/" + url.PathEscape(args[0])
 				if file != "" {
 					query.Set("format", strings.ToLower(strings.TrimPrefix(filepath.Ext(file), ".")))
-					return to.save(c.Context(), path+"/file?"+query.Encode(), file)
+					return to.download(c.Context(), path+"/file?"+query.Encode(), file)
 				}
 				if args[0] == "service" {
 					return fault.New(fault.Invalid, "command.report", "The service report is a document. Name its file, as in --out report.pdf.")
 				}
-				return e.printFigure(c.Context(), to, path+"?"+query.Encode(), asCSV)
+				return e.printMetric(c.Context(), to, path+"?"+query.Encode(), asCSV)
 			})
 		},
 	}
@@ -98,7 +98,7 @@ func checkReportFlags(c *cobra.Command, named bool, file string, twoFormats bool
 	return nil
 }
 
-func (e *environment) printFigures(ctx context.Context, to *client, path string) error {
+func (e *environment) printMetricList(ctx context.Context, to *client, path string) error {
 	var list reportingapi.FigureList
 	if err := to.call(ctx, http.MethodGet, path, nil, &list); err != nil {
 		return err
@@ -110,7 +110,7 @@ func (e *environment) printFigures(ctx context.Context, to *client, path string)
 	})
 }
 
-func (e *environment) printFigure(ctx context.Context, to *client, path string, asCSV bool) error {
+func (e *environment) printMetric(ctx context.Context, to *client, path string, asCSV bool) error {
 	var report reportingapi.Report
 	if err := to.call(ctx, http.MethodGet, path, nil, &report); err != nil {
 		return err
@@ -120,10 +120,10 @@ func (e *environment) printFigure(ctx context.Context, to *client, path string, 
 		zone = time.Local
 	}
 	if asCSV {
-		for _, note := range slices.Concat(report.Where, report.Notes) { // standard output stays the table alone
+		for _, note := range slices.Concat(report.Where, report.Notes) { // standard output holds only the table
 			fmt.Fprintln(e.Stderr, note)
 		}
-		return csv.NewWriter(e.Stdout).WriteAll(reportLines(&report))
+		return csv.NewWriter(e.Stdout).WriteAll(reportCSVRows(&report))
 	}
 	return e.print(report, func(w io.Writer) {
 		table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
@@ -138,13 +138,13 @@ func (e *environment) printFigure(ctx context.Context, to *client, path string, 
 			}
 		}
 		for _, one := range report.Records {
-			fmt.Fprintf(table, "  %s\t%s\t%s\n", atMinute(&one.At, zone), one.Text, called(one.Record))
+			fmt.Fprintf(table, "  %s\t%s\t%s\n", formatMinute(&one.At, zone), one.Text, numberAndTitle(one.Record))
 		}
 		fmt.Fprintf(table, "Days and times are in %s.\n", zone)
 	})
 }
 
-func reportLines(report *reportingapi.Report) [][]string {
+func reportCSVRows(report *reportingapi.Report) [][]string {
 	if report.Definition != "" {
 		lines := [][]string{{"number", "title", "at", "value"}}
 		for _, one := range report.Records {

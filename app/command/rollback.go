@@ -28,12 +28,12 @@ func (e *environment) rollbackCommand() *cobra.Command {
 			"Only needed where the older version refuses the data: otherwise install that one, and all work stays.",
 		RunE: func(c *cobra.Command, _ []string) (err error) {
 			kept, is := upgrade.Kept(e.data)
-			_, noLog := os.Stat(filepath.Join(e.data, "raft"))
-			if is && noLog == nil && !node {
+			_, raftErr := os.Stat(filepath.Join(e.data, "raft"))
+			if is && raftErr == nil && !node {
 				return fault.New(fault.Conflict, "command.rollback", "This device is a node, or began its site. "+nodeAfterRollback+"\nTo go on, add --node.")
 			}
 			if is && !lose {
-				if err := e.nothingWaits(c.Context()); err != nil {
+				if err := e.checkNoPendingEdits(c.Context()); err != nil {
 					return err
 				}
 			}
@@ -44,14 +44,14 @@ func (e *environment) rollbackCommand() *cobra.Command {
 			if done.Aside, err = upgrade.RollBack(c.Context(), e.data, time.Now()); err != nil {
 				return err
 			}
-			if err := keepOffline(done.Aside); err != nil {
+			if err := pauseSync(done.Aside); err != nil {
 				return err
 			}
 			return e.print(done, func(w io.Writer) {
 				fmt.Fprintf(w, "The data is as Holdfast %s left it on %s. Install that version now.\n", kept.Release, kept.Made.Format("2006-01-02, 15:04"))
 				fmt.Fprintln(w, "Work done since comes back from devices that are not put back. If there is none, new tickets get numbers that were given before.")
 				fmt.Fprintf(w, "All that was here until now lies in %s, which works offline. holdfast export with that as --data gets it out.\n", done.Aside)
-				if noLog == nil {
+				if raftErr == nil {
 					fmt.Fprintln(w, nodeAfterRollback)
 				}
 			})
@@ -62,18 +62,19 @@ func (e *environment) rollbackCommand() *cobra.Command {
 	return c
 }
 
-// nothingWaits refuses while changes may be on this device alone. Data that does not open cannot be asked, and is what a rollback is for.
-func (e *environment) nothingWaits(ctx context.Context) error {
-	status, err := e.standing(ctx)
+// checkNoPendingEdits fails if edits may exist only on this device. It passes if the data cannot be opened, because that is what a
+// rollback is for.
+func (e *environment) checkNoPendingEdits(ctx context.Context) error {
+	status, err := e.fetchStatus(ctx)
 	if err != nil || status.Waiting == 0 {
 		return ctx.Err()
 	}
-	return fault.New(fault.Conflict, "command.rollback", changesWait(status.Waiting)+
+	return fault.New(fault.Conflict, "command.rollback", pendingEditsWarning(status.Waiting)+
 		" Nothing was put back. Start Holdfast and let it share first. To go on without that, add --lose-changes.")
 }
 
-// keepOffline keeps a folder that was set aside from sharing when somebody looks into it: it is the same device, and may be harmed.
-func keepOffline(folder string) error {
+// pauseSync keeps a folder that was set aside from syncing when somebody opens it: it has the same device identity, and may be damaged.
+func pauseSync(folder string) error {
 	settings, err := prefs.Open(filepath.Join(folder, "settings.json"))
 	if err != nil {
 		return err

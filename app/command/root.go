@@ -1,4 +1,5 @@
-// Package command is the command line. Every command works on a data folder, whether Holdfast runs on it or not: where it runs, the command uses its API.
+// Package command is the command line interface. Every command works on a data folder. If Holdfast is running on that folder, the
+// command uses its API; otherwise it opens the folder itself.
 package command
 
 import (
@@ -22,51 +23,51 @@ import (
 // Exit codes of the program.
 const (
 	ExitDone     = 0
-	ExitFailed   = 1 // it did not work; the message says why
-	ExitMisused  = 2 // the command line is wrong
-	ExitFindings = 3 // doctor found something
+	ExitFailed   = 1 // the command failed; the message says why
+	ExitUsage    = 2 // the command line is wrong
+	ExitFindings = 3 // doctor or audit verify found a problem
 )
 
-// Program is what the commands run in.
+// Program holds what the commands need from the process that runs them.
 type Program struct {
 	Version        string
 	Stdout, Stderr io.Writer
-	Keyring        vault.Keyring // for data folders that are encrypted
-	// Crash is program.Config's.
+	Keyring        vault.Keyring // for encrypted data folders
+	// Crash is passed on to program.Config.
 	Crash func(*os.File) error
-	// Window opens the desktop window; it is what the program does without a command.
+	// Window opens the desktop window, which is what the program does without a command.
 	Window func(ctx context.Context, w WindowWish) error
-	// GiveWay lets the window of another process come to the front; Tell shows a message outside the window until it is read.
+	// AllowForeground lets the window of another process come to the front. ShowError shows a message box and waits until it is closed.
 	GiveWay func()
 	Tell    func(text string) error
 }
 
-// WindowWish is what the command line says about the window.
+// WindowOptions holds the command line's settings for the window.
 type WindowWish struct {
 	Data   string
 	Ready  string // file to write once the first screen is shown
-	Screen string // the path of the one to show; "": the usual
+	Screen string // the path of the screen to show; empty for the default
 	Keys   datafolder.Keys
 	Log    *slog.Logger
-	// Language is "de" or "en", as the computer's: for what is said before the interface can speak.
+	// Language is the system's, "de" or "en". It is used for messages before the interface has loaded.
 	Language string
 }
 
-// environment is what all commands share.
+// environment holds the global flags and everything else that all commands share.
 type environment struct {
 	Program
 	data     string
 	recovery string
 	asJSON   bool
-	loud     bool
-	wait     time.Duration // for the group to decide what a command wrote
+	verbose  bool
+	wait     time.Duration // how long to wait for the Raft cluster to decide a command's edits
 }
 
-// Execute runs the command line and gives the exit code.
+// Execute runs the command line and returns the exit code.
 func Execute(ctx context.Context, p Program, args []string) int {
-	cobra.MousetrapHelpText = "" // started from its icon, Windows' program opens its window
+	cobra.MousetrapHelpText = "" // on Windows, starting from the icon must open the window
 	e := &environment{Program: p}
-	root := e.root()
+	root := e.rootCommand()
 	root.SetArgs(args)
 	root.SetOut(p.Stdout)
 	root.SetErr(p.Stderr)
@@ -74,42 +75,44 @@ func Execute(ctx context.Context, p Program, args []string) int {
 	if err == nil {
 		return ExitDone
 	}
-	if errors.Is(err, context.Canceled) && fault.CodeOf(err) == fault.Internal { // a person ended it; what has a sentence of its own says more
+	// the user interrupted it; an error with its own message is more informative
+	if errors.Is(err, context.Canceled) && fault.CodeOf(err) == fault.Internal {
 		fmt.Fprintln(p.Stderr, "Stopped before it was done. Nothing is lost; give the command again to go on.")
 		return ExitFailed
 	}
-	return e.report(err)
+	return e.reportError(err)
 }
 
-// misuse marks errors of the command line itself.
-type misuse struct{ error }
+// usageError marks an error in the command line itself.
+type usageError struct{ error }
 
-// findings tells that doctor has said already what is wrong.
+// errFindings means that a check has already printed the problems that it found.
 var errFindings = errors.New("findings")
 
-func (e *environment) report(err error) int {
-	var wrong misuse
+// reportError prints an error and returns the exit code for it.
+func (e *environment) reportError(err error) int {
+	var wrong usageError
 	switch {
 	case errors.Is(err, errFindings):
 		return ExitFindings
 	case errors.As(err, &wrong):
 		fmt.Fprintf(e.Stderr, "%v\nSee holdfast --help.\n", wrong.error)
-		return ExitMisused
+		return ExitUsage
 	}
 	fmt.Fprintln(e.Stderr, fault.SentenceOf(err))
-	if isTerminal(e.Stderr) && !e.loud && !e.asJSON {
-		return ExitFailed // the code is for scripts
+	if isTerminal(e.Stderr) && !e.verbose && !e.asJSON {
+		return ExitFailed // the error code is only for scripts
 	}
-	detail := causeOf(err)
-	if e.loud {
+	detail := technicalCause(err)
+	if e.verbose {
 		detail = err.Error()
 	}
 	fmt.Fprintf(e.Stderr, "(%s: %s)\n", fault.CodeOf(err), detail)
 	return ExitFailed
 }
 
-// causeOf gives where a failure arose and what the system said of it, without the sentences for people.
-func causeOf(err error) string {
+// technicalCause returns the operation in which an error arose and the underlying error, without the messages for users.
+func technicalCause(err error) string {
 	var f *fault.Fault
 	if !errors.As(err, &f) {
 		return err.Error()
@@ -124,7 +127,7 @@ func causeOf(err error) string {
 	return f.Op
 }
 
-func (e *environment) root() *cobra.Command {
+func (e *environment) rootCommand() *cobra.Command {
 	var ready string
 	root := &cobra.Command{
 		Use:   "holdfast",
@@ -134,29 +137,29 @@ func (e *environment) root() *cobra.Command {
 		SilenceErrors: true, SilenceUsage: true,
 		Args: func(_ *cobra.Command, args []string) error {
 			for i, argument := range args {
-				if screen, _ := opened(argument); screen == "" || i > 0 {
-					return misuse{fmt.Errorf("there is no command %q", argument)}
+				if screen, _ := parseLaunchArgument(argument); screen == "" || i > 0 {
+					return usageError{fmt.Errorf("there is no command %q", argument)}
 				}
 			}
 			return nil
 		},
 		RunE: func(c *cobra.Command, args []string) error {
-			wish := WindowWish{Data: e.data, Ready: ready, Keys: e.keys(), Log: e.logger(), Language: languageOf(computerLanguage())}
+			options := WindowWish{Data: e.data, Ready: ready, Keys: e.keys(), Log: e.logger(), Language: supportedLanguage(systemLocale())}
 			if len(args) > 0 {
-				return e.openWith(c.Context(), wish, args[0])
+				return e.openWindowWith(c.Context(), options, args[0])
 			}
-			return e.openWindow(c.Context(), wish)
+			return e.openWindow(c.Context(), options)
 		},
 	}
 	root.Flags().StringVar(&ready, "ready", "", "file to write once the first screen is shown")
-	root.PersistentFlags().StringVar(&e.data, "data", defaultData(), "the data folder")
+	root.PersistentFlags().StringVar(&e.data, "data", defaultDataFolder(), "the data folder")
 	root.PersistentFlags().
-		StringVar(&e.recovery, "recovery-code", "", "the recovery code of an encrypted data folder, when nothing else opens it; also "+recoveryVariable+"; "+againVariable+" beside "+passphraseVariable+" sets a new passphrase with it")
+		StringVar(&e.recovery, "recovery-code", "", "the recovery code of an encrypted data folder, when nothing else opens it; also "+recoveryVariable+"; "+passphraseAgainVariable+" beside "+passphraseVariable+" sets a new passphrase with it")
 	root.PersistentFlags().
 		DurationVar(&e.wait, "wait", 30*time.Second, "how long a command that changes something waits until the site's nodes have agreed to it, at most 10m; 0: not at all")
 	root.PersistentFlags().BoolVar(&e.asJSON, "json", false, "print JSON")
-	root.PersistentFlags().BoolVarP(&e.loud, "verbose", "v", false, "say more about what happens")
-	root.SetFlagErrorFunc(func(_ *cobra.Command, err error) error { return misuse{err} })
+	root.PersistentFlags().BoolVarP(&e.verbose, "verbose", "v", false, "say more about what happens")
+	root.SetFlagErrorFunc(func(_ *cobra.Command, err error) error { return usageError{err} })
 	root.CompletionOptions.HiddenDefaultCmd = true
 	root.AddCommand(
 		e.initCommand(),
@@ -200,15 +203,15 @@ func (e *environment) root() *cobra.Command {
 
 func (e *environment) logger() *slog.Logger {
 	level := slog.LevelWarn
-	if e.loud {
+	if e.verbose {
 		level = slog.LevelDebug
 	}
 	return slog.New(slog.NewTextHandler(e.Stderr, &slog.HandlerOptions{Level: level}))
 }
 
-// quietLogger is for commands that a person waits for: what goes wrong they are told in a sentence.
+// quietLogger logs only errors, unless --verbose is set. It is for interactive commands, which report problems in their own words.
 func (e *environment) quietLogger() *slog.Logger {
-	if e.loud {
+	if e.verbose {
 		return e.logger()
 	}
 	return slog.New(slog.NewTextHandler(e.Stderr, &slog.HandlerOptions{Level: slog.LevelError}))
@@ -216,10 +219,10 @@ func (e *environment) quietLogger() *slog.Logger {
 
 // openOptions says how a command opens the folder.
 type openOptions struct {
-	listen    string
-	advertise []string
-	role      program.Role
-	ask       bool // let a person unlock the data folder in the interface
+	listen         string
+	advertise      []string
+	role           program.Role
+	promptToUnlock bool // lets the user unlock the data folder in the interface
 }
 
 func (e *environment) open(ctx context.Context, o openOptions) (*program.Program, error) {
@@ -232,18 +235,18 @@ func (e *environment) open(ctx context.Context, o openOptions) (*program.Program
 			Advertise: o.advertise,
 			Role:      o.role,
 			Keys:      e.keys(),
-			Ask:       o.ask,
+			Ask:       o.promptToUnlock,
 			Crash:     e.Crash,
 			Log:       e.logger(),
 		},
 	)
 	if err == nil && p.NeedsCode() {
-		fmt.Fprintln(e.Stderr, codeAlone)
+		fmt.Fprintln(e.Stderr, recoveryCodeOnlyNotice)
 	}
 	return p, err
 }
 
-// print writes value as JSON where that was asked for, and as text otherwise.
+// print writes value as JSON if --json is set, and calls text otherwise.
 func (e *environment) print(value any, text func(w io.Writer)) error {
 	if !e.asJSON {
 		text(e.Stdout)

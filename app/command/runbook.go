@@ -17,7 +17,7 @@ func (e *environment) runbookCommand() *cobra.Command {
 		Long: "Show what to do in an emergency, step by step. Without a page it says which one helps.",
 		Args: func(c *cobra.Command, args []string) error {
 			if len(args) > 1 {
-				return misuse{fmt.Errorf("%s takes one page, not %q too", c.Name(), args[1])}
+				return usageError{fmt.Errorf("%s takes one page, not %q too", c.Name(), args[1])}
 			}
 			return nil
 		},
@@ -36,7 +36,7 @@ func (e *environment) runbookCommand() *cobra.Command {
 	}
 }
 
-// runbookPage gives a page as a terminal shows it well.
+// runbookPage returns a runbook as text for a terminal. For an unknown name, the error suggests the nearest one.
 func runbookPage(name string) (string, error) {
 	text, err := docs.Runbook(name)
 	if err == nil {

@@ -9,7 +9,7 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// What the other side said of a record belongs to it too, and a yes is a yes.
+// Links made from the other record are shown too, and flags read "yes" and not "true".
 func TestARecordIsShownWithAllItsLinks(t *testing.T) {
 	number := "PRB-LYO-00001"
 	found := &api.RecordDetail{}
@@ -26,7 +26,7 @@ func TestARecordIsShownWithAllItsLinks(t *testing.T) {
 		{As: "explained_in", Label: "is explained in", Record: api.LinkedView{Number: "KB-00003", Title: "VPN"}},
 	}
 	var out strings.Builder
-	writeRecord(&out, found, links, wording{zone: time.UTC})
+	writeRecord(&out, found, links, localizer{zone: time.UTC})
 	want := `PRB-LYO-00001  VPN closes
   Opened                 2026-03-02 08:00 by Ana
   Changed                2026-03-02 09:00
@@ -40,7 +40,7 @@ func TestARecordIsShownWithAllItsLinks(t *testing.T) {
 		t.Errorf("shown is\n%s", out.String())
 	}
 	out.Reset()
-	writeRecord(&out, found, links, wording{german: true, zone: time.UTC})
+	writeRecord(&out, found, links, localizer{german: true, zone: time.UTC})
 	want = `PRB-LYO-00001  VPN closes
   Angelegt                     2026-03-02 08:00 von Ana
   Geändert                     2026-03-02 09:00
@@ -55,14 +55,14 @@ func TestARecordIsShownWithAllItsLinks(t *testing.T) {
 	}
 }
 
-// The words of a site say its language, also where it has renamed some.
+// A site's language is detected from its state labels, even if some were renamed.
 func TestLabelsFollowTheWordsOfTheSite(t *testing.T) {
 	for words, german := range map[string]bool{"New, Assigned, Closed": false, "Neu, Zugewiesen, Geparkt": true} {
 		incident := api.KindDetail{KindView: api.KindView{Name: "incident"}}
 		for word := range strings.SplitSeq(words, ", ") {
 			incident.States = append(incident.States, api.StateDetail{StatusView: api.StatusView{Label: word}})
 		}
-		if spokenIn([]api.KindDetail{incident}).german != german {
+		if detectLanguage([]api.KindDetail{incident}).german != german {
 			t.Errorf("%s are taken for another language", words)
 		}
 	}

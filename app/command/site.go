@@ -23,7 +23,7 @@ import (
 
 func noArgs(c *cobra.Command, args []string) error {
 	if len(args) > 0 {
-		return misuse{fmt.Errorf("%s takes no %q", c.Name(), args[0])}
+		return usageError{fmt.Errorf("%s takes no %q", c.Name(), args[0])}
 	}
 	return nil
 }
@@ -31,44 +31,44 @@ func noArgs(c *cobra.Command, args []string) error {
 func oneArg(what string) cobra.PositionalArgs {
 	return func(c *cobra.Command, args []string) error {
 		if len(args) != 1 {
-			return misuse{fmt.Errorf("%s needs %s", c.Name(), what)}
+			return usageError{fmt.Errorf("%s needs %s", c.Name(), what)}
 		}
 		return nil
 	}
 }
 
-// atLeastOneArg takes one argument and whatever follows it.
+// atLeastOneArg requires one or more arguments. what describes the first in the error message.
 func atLeastOneArg(what string) cobra.PositionalArgs {
 	return func(c *cobra.Command, args []string) error {
 		if len(args) == 0 {
-			return misuse{fmt.Errorf("%s needs %s", c.Name(), what)}
+			return usageError{fmt.Errorf("%s needs %s", c.Name(), what)}
 		}
 		return nil
 	}
 }
 
-// require makes flags compulsory with the usage exit code.
-func require(values map[string]string) error {
+// requireFlags returns a usage error if any of the flags is empty.
+func requireFlags(values map[string]string) error {
 	for name, value := range values {
 		if value == "" {
-			return misuse{fmt.Errorf("--%s is missing", name)}
+			return usageError{fmt.Errorf("--%s is missing", name)}
 		}
 	}
 	return nil
 }
 
-// using runs act with a connection to the folder's Holdfast.
-func (e *environment) using(ctx context.Context, act func(*client) error) error {
-	return e.connected(ctx, false, act)
+// withClient runs act with a client for the data folder, which must hold a site.
+func (e *environment) withClient(ctx context.Context, act func(*client) error) error {
+	return e.runWithClient(ctx, false, act)
 }
 
-// beginning is using for commands that begin or join a site, in a folder that may be new.
-func (e *environment) beginning(ctx context.Context, act func(*client) error) error {
-	return e.connected(ctx, true, act)
+// withSetupClient is withClient for commands that create or join a site, in a folder that may be new.
+func (e *environment) withSetupClient(ctx context.Context, act func(*client) error) error {
+	return e.runWithClient(ctx, true, act)
 }
 
-func (e *environment) connected(ctx context.Context, begins bool, act func(*client) error) error {
-	c, err := e.connect(ctx, begins)
+func (e *environment) runWithClient(ctx context.Context, allowNew bool, act func(*client) error) error {
+	c, err := e.connect(ctx, allowNew)
 	if err != nil {
 		return err
 	}
@@ -86,10 +86,10 @@ func (e *environment) initCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use: "init", Short: "Start a new site on this device", Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
-			if err := require(map[string]string{"site": site, "name": name, "person": person}); err != nil {
+			if err := requireFlags(map[string]string{"site": site, "name": name, "person": person}); err != nil {
 				return err
 			}
-			return e.beginning(c.Context(), func(to *client) error {
+			return e.withSetupClient(c.Context(), func(to *client) error {
 				var setup api.Setup
 				err := to.call(c.Context(), http.MethodPost, "/setup/site", map[string]any{
 					"code": site, "name": name, "person": person, "device": device, "starter": starter, "sample": sample, "encrypt": encrypt,
@@ -107,7 +107,7 @@ func (e *environment) initCommand() *cobra.Command {
 					if sample && !starter {
 						fmt.Fprintln(w, "The sample organisation runs the services of the starter pack, so that was added too.")
 					}
-					showRecovery(w, setup.Recovery)
+					printRecoveryCode(w, setup.Recovery)
 				})
 				if err != nil {
 					return err
@@ -115,7 +115,7 @@ func (e *environment) initCommand() *cobra.Command {
 				if err := e.makeRecoveryKey(c.Context(), to, keyFile); err != nil {
 					return err
 				}
-				return e.settled(c.Context(), to)
+				return e.awaitCommit(c.Context(), to)
 			})
 		},
 	}
@@ -143,7 +143,7 @@ func (e *environment) joinCommand() *cobra.Command {
 		Long: "Join a site with an invite.\n\n" +
 			"A device that belongs to the cluster already only looks for it at the addresses of the invite, which stays unused: so it finds a cluster that was begun anew elsewhere.",
 		RunE: func(c *cobra.Command, args []string) error {
-			return e.beginning(c.Context(), func(to *client) error {
+			return e.withSetupClient(c.Context(), func(to *client) error {
 				var before, setup api.Setup
 				err := to.call(c.Context(), http.MethodGet, "/setup", nil, &before)
 				if err == nil {
@@ -181,7 +181,7 @@ func (e *environment) joinCommand() *cobra.Command {
 							who.ID,
 						)
 					}
-					showRecovery(w, setup.Recovery)
+					printRecoveryCode(w, setup.Recovery)
 				})
 			})
 		},
@@ -193,109 +193,110 @@ func (e *environment) joinCommand() *cobra.Command {
 	return c
 }
 
-// languageFlag is for what begins a site: it is written in the computer's language where that is possible.
+// languageFlag adds --language to a command that creates a site. The default is the system's language if that is supported.
 func languageFlag(c *cobra.Command, language *string, usage string) {
-	c.Flags().StringVar(language, "language", languageOf(computerLanguage()), usage)
+	c.Flags().StringVar(language, "language", supportedLanguage(systemLocale()), usage)
 }
 
 func deviceFlag(c *cobra.Command, name *string) {
 	c.Flags().StringVar(name, "device", "", "a name for this device, as others see it; the computer's own when left out")
 }
 
-// readiness is what serve and node write into the file of --ready.
-type readiness struct {
+// readyInfo is what serve and node write into the --ready file.
+type readyInfo struct {
 	URL     string            `json:"url"`
 	Token   string            `json:"token"`
 	PID     int               `json:"pid"`
 	Address string            `json:"address,omitempty"` // where peers reach this device
-	Gateway map[string]string `json:"gateway,omitempty"` // where other programs do, by purpose
+	Gateway map[string]string `json:"gateway,omitempty"` // the gateway's URLs, by endpoint name
 }
 
 func (e *environment) serveCommand() *cobra.Command {
 	var listen, peers, ready string
 	var advertise []string
-	var others gatewayFlags
+	var gatewayOptions gatewayFlags
 	c := &cobra.Command{
 		Use: "serve", Short: "Serve the interface to a browser on this computer", Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			_, running := browser.DialControl(c.Context(), e.data)
-			asks := isTerminal(e.Stdout) && ready == "" && !running // a script gets the fault
-			p, err := e.open(c.Context(), openOptions{listen: peers, advertise: advertise, ask: asks})
+			asks := isTerminal(e.Stdout) && ready == "" && !running // a script gets an error instead
+			p, err := e.open(c.Context(), openOptions{listen: peers, advertise: advertise, promptToUnlock: asks})
 			if err != nil {
-				return e.withAddress(c.Context(), err)
+				return e.withRunningAddress(c.Context(), err)
 			}
-			return e.host(c.Context(), p, listen, ready, others)
+			return e.serveUntilDone(c.Context(), p, listen, ready, gatewayOptions)
 		},
 	}
 	c.Flags().StringVar(&listen, "listen", "127.0.0.1:0", "the address to serve on")
 	c.Flags().StringVar(&peers, "peers", cluster.DefaultListen, "the address on which other devices of the site reach this one")
 	advertiseFlag(c, &advertise)
-	others.addTo(c)
+	gatewayOptions.addTo(c)
 	c.Flags().StringVar(&ready, "ready", "", `file to write {"url","token","pid"} to once it can be used`)
 	return c
 }
 
-// host serves p to a browser and to commands until ctx ends, then closes p.
-func (e *environment) host(ctx context.Context, p *program.Program, listen, ready string, others gatewayFlags) (err error) {
-	defer closing(p.Close, &err)
+// serveUntilDone serves p to browsers, commands and the gateway until ctx ends, and then closes p.
+func (e *environment) serveUntilDone(ctx context.Context, p *program.Program, listen, ready string, gatewayOptions gatewayFlags) (err error) {
+	defer closeInto(p.Close, &err)
 	host, err := browser.Serve(browser.HostConfig{Address: listen, Handler: browser.Interface(p.Handler(), frontend.Assets()), Log: e.logger()})
 	if err != nil {
 		return err
 	}
-	defer closing(host.Close, &err)
+	defer closeInto(host.Close, &err)
 	control, err := browser.ServeControl(p.DataFolder(), browser.WithAddress(p.Handler(), host.URL()), e.logger())
 	if err != nil {
 		return err
 	}
-	defer closing(control.Close, &err)
-	said := readiness{URL: host.Origin(), Token: host.Token(), PID: os.Getpid(), Address: p.Address()}
-	if others.address != "" {
-		served, failed := others.serve(p, e.logger())
+	defer closeInto(control.Close, &err)
+	info := readyInfo{URL: host.Origin(), Token: host.Token(), PID: os.Getpid(), Address: p.Address()}
+	if gatewayOptions.address != "" {
+		served, failed := gatewayOptions.serve(p, e.logger())
 		if failed != nil {
 			return failed
 		}
-		defer closing(served.Close, &err)
-		said.Gateway = served.Addresses()
+		defer closeInto(served.Close, &err)
+		info.Gateway = served.Addresses()
 	}
-	if others.inventories != "" {
-		stop, failed := others.watch(ctx, p, e.logger())
+	if gatewayOptions.inventories != "" {
+		stop, failed := gatewayOptions.watchInventories(ctx, p, e.logger())
 		if failed != nil {
 			return failed
 		}
-		defer closing(stop, &err)
+		defer closeInto(stop, &err)
 	}
-	if err := e.sayReady(said, host.URL(), ready); err != nil {
+	if err := e.announceReady(info, host.URL(), ready); err != nil {
 		return err
 	}
 	<-ctx.Done()
 	return nil
 }
 
-// withAddress adds to what keeps a second start from the data folder where the page of the first one is open.
-func (e *environment) withAddress(ctx context.Context, err error) error {
+// withRunningAddress adds the URL of the running Holdfast to an error that the data folder is in use.
+func (e *environment) withRunningAddress(ctx context.Context, err error) error {
 	if !fault.Is(err, fault.InUse) {
 		return err
 	}
-	return e.openThere(err, browser.RunningAddress(ctx, e.data))
+	return e.withBrowserHint(err, browser.RunningAddress(ctx, e.data))
 }
 
-// openThere names the page of the Holdfast that has the data folder, where there is one.
-func (e *environment) openThere(err error, url string) error {
+// withBrowserHint wraps err with advice to open url, unless url is empty.
+func (e *environment) withBrowserHint(err error, url string) error {
 	if url == "" {
 		return err
 	}
 	return fault.Wrap(err, fault.InUse, "command.openThere", "Holdfast is already running on this folder ("+e.data+"). Open "+url+" in a browser to see it.")
 }
 
-func closing(end func() error, err *error) {
+// closeInto calls end and stores its error in err, unless err is already set. It is meant to be deferred.
+func closeInto(end func() error, err *error) {
 	if failed := end(); *err == nil {
 		*err = failed
 	}
 }
 
-func (e *environment) sayReady(said readiness, url, file string) error {
+func (e *environment) announceReady(info readyInfo, url, file string) error {
 	if file != "" {
-		raw, err := json.Marshal(said)
+		raw, err := json.Marshal(info)
 		if err != nil {
 			return err
 		}
@@ -303,20 +304,20 @@ func (e *environment) sayReady(said readiness, url, file string) error {
 			return err
 		}
 	}
-	return e.print(said, func(w io.Writer) {
+	return e.print(info, func(w io.Writer) {
 		fmt.Fprintf(w, "Holdfast is ready: %s\n", url)
-		if said.Address != "" {
-			fmt.Fprintf(w, "Other devices reach it at %s.\n", said.Address)
+		if info.Address != "" {
+			fmt.Fprintf(w, "Other devices reach it at %s.\n", info.Address)
 		}
-		for _, door := range doors {
-			if address := said.Gateway[door.name]; address != "" {
-				fmt.Fprintln(w, door.purpose, address)
+		for _, endpoint := range gatewayEndpoints {
+			if address := info.Gateway[endpoint.name]; address != "" {
+				fmt.Fprintln(w, endpoint.purpose, address)
 			}
 		}
-		if address := said.Gateway[gateway.AlertsName]; address != "" {
+		if address := info.Gateway[gateway.AlertsName]; address != "" {
 			fmt.Fprintf(w, "Monitoring tools post to %sSOURCE\n", address)
-			fmt.Fprintln(w, "Scripts with a token call", said.Gateway[gateway.ScriptsName])
-			fmt.Fprintln(w, "The portal, once it is set up under Connections, is at", said.Gateway[gateway.PortalName])
+			fmt.Fprintln(w, "Scripts with a token call", info.Gateway[gateway.ScriptsName])
+			fmt.Fprintln(w, "The portal, once it is set up under Connections, is at", info.Gateway[gateway.PortalName])
 		}
 		fmt.Fprintln(w, "Press Ctrl+C to stop.")
 	})
@@ -325,7 +326,7 @@ func (e *environment) sayReady(said readiness, url, file string) error {
 func (e *environment) nodeCommand() *cobra.Command {
 	var listen, clusterName, site, language, zone, invite, device, ready, console, keyFile string
 	var advertise []string
-	var others gatewayFlags
+	var gatewayOptions gatewayFlags
 	var bootstrap, encrypt, berlin bool
 	c := &cobra.Command{
 		Use: "node", Short: "Run a sync node without a window", Args: noArgs,
@@ -335,26 +336,26 @@ func (e *environment) nodeCommand() *cobra.Command {
 				return err
 			}
 			begins := bootstrap && p.Services() == nil
-			recovery, err := enterCluster(
+			recovery, err := createOrJoinCluster(
 				c.Context(),
 				p,
 				bootstrap,
 				api.FirstSite{Name: clusterName, Code: site, Device: device, Encrypt: encrypt, Language: language, Zone: zone, BerlinCalendar: berlin},
 				api.Joining{Invite: invite, Device: device, Encrypt: encrypt},
 			)
-			showRecovery(e.Stderr, recovery) // what a node prints is for scripts
+			printRecoveryCode(e.Stderr, recovery) // a node's standard output is for scripts
 			if err == nil && begins {
-				err = e.makeRecoveryKey(c.Context(), &client{http: &http.Client{Transport: direct{p.Handler()}}}, keyFile)
+				err = e.makeRecoveryKey(c.Context(), &client{http: &http.Client{Transport: inProcessTransport{p.Handler()}}}, keyFile)
 			}
 			if err != nil {
-				return closed(p, err)
+				return closeAfterError(p, err)
 			}
-			return e.host(c.Context(), p, console, ready, others)
+			return e.serveUntilDone(c.Context(), p, console, ready, gatewayOptions)
 		},
 	}
 	c.Flags().StringVar(&listen, "listen", cluster.DefaultListen, "the address for other devices")
 	advertiseFlag(c, &advertise)
-	others.addTo(c)
+	gatewayOptions.addTo(c)
 	c.Flags().StringVar(&console, "console", "127.0.0.1:0", "the address on this computer for the interface and scripts")
 	c.Flags().BoolVar(&bootstrap, "bootstrap", false, "start a new cluster with this node")
 	c.Flags().StringVar(&clusterName, "cluster", "", "with --bootstrap: the cluster's name")
@@ -373,30 +374,31 @@ func advertiseFlag(c *cobra.Command, into *[]string) {
 	c.Flags().StringSliceVar(into, "advertise", nil, "host:port that others are told to reach this device at, in place of the address it listens on")
 }
 
-func closed(p *program.Program, err error) error {
+func closeAfterError(p *program.Program, err error) error {
 	if failed := p.Close(); failed != nil {
 		return fmt.Errorf("%w (and closing: %w)", err, failed)
 	}
 	return err
 }
 
-// enterCluster founds or joins a cluster; a node that belongs to one already goes on in it.
-func enterCluster(ctx context.Context, p *program.Program, bootstrap bool, f api.FirstSite, j api.Joining) (recovery string, err error) {
+// createOrJoinCluster creates or joins a cluster, and returns the recovery code if the folder is encrypted. A node that already belongs
+// to a cluster stays in it.
+func createOrJoinCluster(ctx context.Context, p *program.Program, bootstrap bool, f api.FirstSite, j api.Joining) (recovery string, err error) {
 	switch {
 	case p.Services() != nil:
-		return "", goOn(ctx, p.Services().Sync, p.Services().Device.String(), j)
+		return "", applyFlagsToExistingNode(ctx, p.Services().Sync, p.Services().Device.String(), j)
 	case bootstrap:
-		if err := require(map[string]string{"cluster": f.Name, "site": f.Code}); err != nil {
+		if err := requireFlags(map[string]string{"cluster": f.Name, "site": f.Code}); err != nil {
 			return "", err
 		}
-		if f.Language != languageOf(f.Language) {
-			return "", misuse{fmt.Errorf("--language %s: a cluster begins in en or de", f.Language)}
+		if f.Language != supportedLanguage(f.Language) {
+			return "", usageError{fmt.Errorf("--language %s: a cluster begins in en or de", f.Language)}
 		}
 		return p.Found(ctx, f)
 	case j.Invite != "":
 		return p.Join(ctx, j)
 	}
-	return "", misuse{
+	return "", usageError{
 		fmt.Errorf(
 			"there is no node in %s yet: begin with --bootstrap or --join INVITE, or name the folder of the node that you mean with --data",
 			p.DataFolder(),
@@ -404,8 +406,8 @@ func enterCluster(ctx context.Context, p *program.Program, bootstrap bool, f api
 	}
 }
 
-// goOn holds what was said to a node against what it is: an invite to another cluster is a mistake, and a name is its name from now on.
-func goOn(ctx context.Context, sync api.Sync, device string, j api.Joining) error {
+// applyFlagsToExistingNode refuses an invite to another cluster, and renames the device if a name was given.
+func applyFlagsToExistingNode(ctx context.Context, sync api.Sync, device string, j api.Joining) error {
 	if j.Invite != "" {
 		invite, err := enrol.ParseInvite(j.Invite)
 		if err != nil {

@@ -32,7 +32,7 @@ func (e *environment) slaCommand() *cobra.Command {
 	return c
 }
 
-// explainFlags is what a due time is asked for with.
+// explainFlags holds the flags of "sla explain".
 type explainFlags struct {
 	config, calendar, start, target, unit string
 	pauses                                []string
@@ -50,7 +50,7 @@ func (e *environment) explainCommand() *cobra.Command {
 		RunE: func(c *cobra.Command, _ []string) error {
 			for _, name := range []string{"config", "calendar", "start", "target"} {
 				if value, err := c.Flags().GetString(name); err != nil || value == "" {
-					return misuse{fmt.Errorf("sla explain needs --%s", name)}
+					return usageError{fmt.Errorf("sla explain needs --%s", name)}
 				}
 			}
 			return e.explain(c.Context(), flags)
@@ -67,9 +67,9 @@ func (e *environment) explainCommand() *cobra.Command {
 }
 
 func (e *environment) explain(ctx context.Context, flags explainFlags) error {
-	target, err := targetOf(flags.target, flags.unit)
+	target, err := parseTarget(flags.target, flags.unit)
 	if err != nil {
-		return misuse{err}
+		return usageError{err}
 	}
 	folder, err := itsm.ConfigSchema().ReadFolder(ctx, flags.config)
 	if err != nil {
@@ -79,55 +79,55 @@ func (e *environment) explain(ctx context.Context, flags explainFlags) error {
 	if err != nil {
 		return err
 	}
-	times := timeReader{zone: calendar.Zone()}
-	start := times.read(flags.start)
-	pauses := times.pauses(flags.pauses)
+	times := timeParser{zone: calendar.Zone()}
+	start := times.parse(flags.start)
+	pauses := times.parsePauses(flags.pauses)
 	if times.err != nil {
-		return misuse{times.err}
+		return usageError{times.err}
 	}
 	deadline, err := sla.Due(calendar, start, target, pauses)
 	if err != nil {
 		return err
 	}
 	deadline.Explanation.Policy = folder.Version
-	return e.print(explainedOf(deadline, calendar, times.doubts), func(w io.Writer) {
+	return e.print(newExplanationJSON(deadline, calendar, times.warnings), func(w io.Writer) {
 		if deadline.Paused {
 			fmt.Fprintln(w, "paused")
 		} else {
 			fmt.Fprintln(w, deadline.Due.Format(time.RFC3339))
 		}
-		for _, doubt := range times.doubts {
-			fmt.Fprintln(w, doubt)
+		for _, warning := range times.warnings {
+			fmt.Fprintln(w, warning)
 		}
 		fmt.Fprintln(w, deadline.Explanation)
 	})
 }
 
-// timeReader reads times of the command line in a zone, until one is wrong.
-type timeReader struct {
-	zone   *time.Location
-	doubts []string
-	err    error
+// timeParser parses times in a zone. It keeps the first error, and collects warnings about ambiguous times.
+type timeParser struct {
+	zone     *time.Location
+	warnings []string
+	err      error
 }
 
-func (r *timeReader) read(text string) time.Time {
-	at, doubt, err := sla.ReadInstant(text, r.zone)
+func (r *timeParser) parse(text string) time.Time {
+	at, warning, err := sla.ReadInstant(text, r.zone)
 	if err != nil && r.err == nil {
 		r.err = errors.New(fault.SentenceOf(err))
 	}
-	if doubt != "" && !slices.Contains(r.doubts, doubt) {
-		r.doubts = append(r.doubts, doubt)
+	if warning != "" && !slices.Contains(r.warnings, warning) {
+		r.warnings = append(r.warnings, warning)
 	}
 	return at
 }
 
-func (r *timeReader) pauses(texts []string) []sla.Span {
+func (r *timeParser) parsePauses(texts []string) []sla.Span {
 	var pauses []sla.Span
 	for _, text := range texts {
 		from, to, cut := strings.Cut(text, "/")
-		pause := sla.Span{From: r.read(from)}
+		pause := sla.Span{From: r.parse(from)}
 		if to != "" {
-			pause.To = r.read(to)
+			pause.To = r.parse(to)
 		}
 		if r.err == nil && (!cut || (to != "" && pause.To.Before(pause.From))) {
 			r.err = fmt.Errorf("%q is not a pause: write FROM/TO, and end it after it begins", text)
@@ -137,8 +137,9 @@ func (r *timeReader) pauses(texts []string) []sla.Span {
 	return pauses
 }
 
-// targetOf reads a target: a length of open time, a number of days, or what a service level says. Days are never taken for one or the other by themselves.
-func targetOf(text, unit string) (sla.Target, error) {
+// parseTarget parses an SLA target: a duration in business hours, a number of days, or the syntax of the SLA configuration. It never
+// guesses whether days are working days or 24 business hours.
+func parseTarget(text, unit string) (sla.Target, error) {
 	if unit != "" && unit != unitOpen && unit != unitWorkingDays {
 		return sla.Target{}, fmt.Errorf("there is no --target-unit %q; it is %s or %s", unit, unitOpen, unitWorkingDays)
 	}
@@ -148,15 +149,15 @@ func targetOf(text, unit string) (sla.Target, error) {
 		}
 		return target, nil
 	}
-	days, counted := daysOf(text)
+	days, counted := parseDays(text)
 	switch {
 	case unit == unitWorkingDays && counted:
 		return sla.Target{Amount: days, Unit: sla.WorkingDays}, nil
 	case unit == unitWorkingDays:
 		return sla.Target{}, fmt.Errorf("%q is not a number of working days like 2d", text)
-	case unit == unitOpen && counted && namesDays(text):
+	case unit == unitOpen && counted && hasDayUnit(text):
 		return sla.Target{Amount: days * 24, Unit: sla.Hours}, nil
-	case counted && namesDays(text):
+	case counted && hasDayUnit(text):
 		return sla.Target{}, fmt.Errorf("%q may mean working days or 24 open hours each: say --target-unit %s or --target-unit %s", text, unitWorkingDays, unitOpen)
 	case counted:
 		return sla.Target{}, fmt.Errorf("the target %q has no unit; write %sh for hours or %sm for minutes", text, text, text)
@@ -173,8 +174,8 @@ func targetOf(text, unit string) (sla.Target, error) {
 	return sla.Target{Amount: int(length / time.Minute), Unit: sla.Minutes}, nil
 }
 
-// daysOf reads "2d", "2 days" or "2".
-func daysOf(text string) (days int, ok bool) {
+// parseDays parses "2d", "2 days" or "2".
+func parseDays(text string) (days int, ok bool) {
 	const daysMax = 4000
 	number := text
 	for _, unit := range []string{" days", " day", "d"} {
@@ -184,53 +185,53 @@ func daysOf(text string) (days int, ok bool) {
 	return days, err == nil && days > 0 && days <= daysMax
 }
 
-func namesDays(text string) bool { return strings.Contains(text, "d") }
+func hasDayUnit(text string) bool { return strings.Contains(text, "d") }
 
-// explained is a due time as programs read it.
-type explained struct {
-	Due      *time.Time        `json:"due"` // null while a pause goes on
-	Paused   bool              `json:"paused"`
-	Start    time.Time         `json:"start"`
-	Target   string            `json:"target"`
-	Calendar explainedCalendar `json:"calendar"`
-	Version  string            `json:"version"`
-	Windows  []explainedSpan   `json:"windows"`
-	Omitted  int               `json:"omittedWindows"`
-	Skipped  []explainedDay    `json:"skipped"`
-	Pauses   []explainedSpan   `json:"pauses"`
-	Notes    []string          `json:"notes"`
+// explanationJSON is the JSON output of "sla explain".
+type explanationJSON struct {
+	Due      *time.Time   `json:"due"` // null while the clock is paused
+	Paused   bool         `json:"paused"`
+	Start    time.Time    `json:"start"`
+	Target   string       `json:"target"`
+	Calendar calendarJSON `json:"calendar"`
+	Version  string       `json:"version"`
+	Windows  []spanJSON   `json:"windows"`
+	Omitted  int          `json:"omittedWindows"`
+	Skipped  []dayJSON    `json:"skipped"`
+	Pauses   []spanJSON   `json:"pauses"`
+	Notes    []string     `json:"notes"`
 }
 
-type explainedCalendar struct {
+type calendarJSON struct {
 	Key   string `json:"key"`
 	Label string `json:"label"`
 	Zone  string `json:"zone"`
 }
 
-type explainedSpan struct {
+type spanJSON struct {
 	From        time.Time  `json:"from"`
-	To          *time.Time `json:"to"` // null: it goes on
+	To          *time.Time `json:"to"` // null if it has not ended
 	OpenSeconds int64      `json:"openSeconds"`
 }
 
-type explainedDay struct {
+type dayJSON struct {
 	Date string `json:"date"`
 	Name string `json:"name"`
-	Open bool   `json:"open"` // at other hours than usual
+	Open bool   `json:"open"` // open, but with special hours
 }
 
-func explainedOf(d sla.Deadline, calendar *sla.Calendar, doubts []string) explained {
+func newExplanationJSON(d sla.Deadline, calendar *sla.Calendar, doubts []string) explanationJSON {
 	why, zone := d.Explanation, calendar.Zone()
-	view := explained{
+	view := explanationJSON{
 		Paused: d.Paused, Start: why.Start, Target: why.Target.String(), Version: why.Policy, Omitted: why.Omitted,
-		Calendar: explainedCalendar{calendar.Key(), calendar.Label(), zone.String()},
-		Windows:  []explainedSpan{}, Skipped: []explainedDay{}, Pauses: []explainedSpan{}, Notes: append([]string{}, doubts...),
+		Calendar: calendarJSON{calendar.Key(), calendar.Label(), zone.String()},
+		Windows:  []spanJSON{}, Skipped: []dayJSON{}, Pauses: []spanJSON{}, Notes: append([]string{}, doubts...),
 	}
 	if !d.Paused {
 		view.Due = &d.Due
 	}
-	span := func(s sla.Span, open time.Duration) explainedSpan {
-		shown := explainedSpan{From: s.From.In(zone), OpenSeconds: int64(open / time.Second)}
+	span := func(s sla.Span, open time.Duration) spanJSON {
+		shown := spanJSON{From: s.From.In(zone), OpenSeconds: int64(open / time.Second)}
 		if !s.To.IsZero() {
 			to := s.To.In(zone)
 			shown.To = &to
@@ -241,7 +242,7 @@ func explainedOf(d sla.Deadline, calendar *sla.Calendar, doubts []string) explai
 		view.Windows = append(view.Windows, span(used, calendar.OpenBetween(used.From, used.To)))
 	}
 	for _, day := range why.Skipped {
-		view.Skipped = append(view.Skipped, explainedDay{day.Date.String(), day.Name, day.Open})
+		view.Skipped = append(view.Skipped, dayJSON{day.Date.String(), day.Name, day.Open})
 	}
 	for _, pause := range why.Pauses {
 		view.Pauses = append(view.Pauses, span(pause.Span, pause.Open))

@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// isTerminal reports whether a person reads what is written there, and no script.
+// isTerminal reports whether a writer is a terminal.
 func isTerminal(to io.Writer) bool {
 	file, ok := to.(*os.File)
 	if !ok {
@@ -18,25 +18,26 @@ func isTerminal(to io.Writer) bool {
 	return err == nil && info.Mode()&os.ModeCharDevice != 0
 }
 
-// progress says how far long work is: to people in a line that is written anew and goes when the work is done, to whatever else reads it in a line now and then.
+// progress reports on long work. On a terminal it rewrites one line, which is cleared at the end. Elsewhere it prints a new line
+// periodically.
 type progress struct {
-	to    io.Writer // nil: nobody hears it
+	to    io.Writer // nil for no output
 	width int
-	every time.Duration // between lines that stay; 0: the line is written anew
-	next  time.Time     // when the next of them is due
+	every time.Duration // the time between lines; zero to rewrite one line
+	next  time.Time     // when the next line is due
 }
 
-// lineTime is how often work says how far it is where its lines stay. What is done sooner says nothing.
-const lineTime = 5 * time.Second
+// progressLineInterval is the time between progress lines outside a terminal. Work that ends sooner prints none.
+const progressLineInterval = 5 * time.Second
 
-func (e *environment) progress() *progress {
+func (e *environment) newProgress() *progress {
 	switch {
 	case e.asJSON:
 		return &progress{}
 	case isTerminal(e.Stderr):
 		return &progress{to: e.Stderr}
 	}
-	return &progress{to: e.Stderr, every: lineTime, next: time.Now().Add(lineTime)}
+	return &progress{to: e.Stderr, every: progressLineInterval, next: time.Now().Add(progressLineInterval)}
 }
 
 func (p *progress) show(now time.Time, format string, args ...any) {

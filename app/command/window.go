@@ -9,43 +9,44 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// How long, and how often, a start looks for the window of another one that was quicker by a moment and is still opening its data.
+// How long and how often to look for the window of another process that started just before and is still opening the data folder.
 const (
-	othersTime  = 15 * time.Second
-	othersPause = 200 * time.Millisecond
+	otherWindowTimeout      = 15 * time.Second
+	otherWindowPollInterval = 200 * time.Millisecond
 )
 
-// openWindow shows the window that is open on the data folder already, or opens one. What stands against it is told in a message as well, unless a script waits
-// for the window: whoever started the program from its icon sees nothing that it prints.
-func (e *environment) openWindow(ctx context.Context, wish WindowWish) error {
+// openWindow brings an existing window on the data folder to the front, or opens one. Errors are also shown in a message box, unless a
+// script is waiting for the window, because a user who started the program from its icon sees no output.
+func (e *environment) openWindow(ctx context.Context, options WindowWish) error {
 	e.GiveWay()
-	running, err := browser.ShowRunning(ctx, e.data, wish.Screen)
+	running, err := browser.ShowRunning(ctx, e.data, options.Screen)
 	if !running {
-		err = e.Window(ctx, wish)
+		err = e.Window(ctx, options)
 	}
 	if !running && fault.Is(err, fault.InUse) {
-		err = e.showOther(ctx, wish.Screen, err)
+		err = e.waitForOtherWindow(ctx, options.Screen, err)
 	}
 	page := ""
-	if running && fault.Is(err, fault.InUse) { // it has no window, but maybe a page in a browser
+	if running && fault.Is(err, fault.InUse) { // the running Holdfast has no window, but may serve a browser
 		page = browser.RunningAddress(ctx, e.data)
-		err = e.openThere(err, page)
+		err = e.withBrowserHint(err, page)
 	}
-	e.tellObstacle(err, page, wish)
+	e.showStartupError(err, page, options)
 	return err
 }
 
-// showOther waits for the window of whoever has the folder open. The fault stays where none comes: another person's, or a command that works on the folder.
-func (e *environment) showOther(ctx context.Context, screen string, inUse error) error {
-	ctx, cancel := context.WithTimeout(ctx, othersTime)
+// waitForOtherWindow waits for the process that has the folder open to show its window. It returns inUse if none does, for example
+// because that process is another user's or is a command.
+func (e *environment) waitForOtherWindow(ctx context.Context, screen string, inUse error) error {
+	ctx, cancel := context.WithTimeout(ctx, otherWindowTimeout)
 	defer cancel()
-	look := time.NewTicker(othersPause)
-	defer look.Stop()
+	ticker := time.NewTicker(otherWindowPollInterval)
+	defer ticker.Stop()
 	for {
 		select {
 		case <-ctx.Done():
 			return inUse
-		case <-look.C:
+		case <-ticker.C:
 		}
 		if running, err := browser.ShowRunning(ctx, e.data, screen); running {
 			return err
@@ -53,10 +54,10 @@ func (e *environment) showOther(ctx context.Context, screen string, inUse error)
 	}
 }
 
-func (e *environment) tellObstacle(err error, page string, wish WindowWish) {
-	if err != nil && wish.Ready == "" && !errors.Is(err, context.Canceled) {
-		if untold := e.Tell(obstacle(err, page, wish.Language)); untold != nil {
-			wish.Log.Debug("no message could be shown", "error", untold)
+func (e *environment) showStartupError(err error, page string, options WindowWish) {
+	if err != nil && options.Ready == "" && !errors.Is(err, context.Canceled) {
+		if showErr := e.Tell(startupErrorMessage(err, page, options.Language)); showErr != nil {
+			options.Log.Debug("no message could be shown", "error", showErr)
 		}
 	}
 }

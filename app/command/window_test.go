@@ -15,22 +15,23 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// started runs the program without a command, as its icon does. It gives the exit code, what was told in a message, and how often a window was opened.
-func started(t *testing.T, open func() error, args ...string) (code int, told string, opened int) {
+// launch runs the program without a command, as its icon does. It returns the exit code, the text of the message box and how often a
+// window was opened.
+func launch(t *testing.T, open func() error, args ...string) (code int, message string, opened int) {
 	t.Helper()
 	code = command.Execute(t.Context(), command.Program{
 		Stdout: io.Discard, Stderr: io.Discard, GiveWay: func() {},
-		Tell: func(text string) error { told = text; return nil },
+		Tell: func(text string) error { message = text; return nil },
 		Window: func(context.Context, command.WindowWish) error {
 			opened++
 			return open()
 		},
 	}, args)
-	return code, told, opened
+	return code, message, opened
 }
 
-// serving has a Holdfast run on a folder.
-func serving(t *testing.T, folder string, handler http.Handler) {
+// serveControl makes it look as if Holdfast were running on a folder.
+func serveControl(t *testing.T, folder string, handler http.Handler) {
 	t.Helper()
 	control, err := browser.ServeControl(folder, handler, slog.New(slog.DiscardHandler))
 	if err != nil {
@@ -46,19 +47,19 @@ func serving(t *testing.T, folder string, handler http.Handler) {
 func TestASecondStartShowsTheFirstOnesWindow(t *testing.T) {
 	folder, shown := t.TempDir(), 0
 	first := browser.WithWindow(http.NotFoundHandler(), func(string) { shown++ })
-	serving(t, folder, first)
-	if code, told, opened := started(t, nil, "--data", folder); code != 0 || told != "" || opened != 0 || shown != 1 {
-		t.Errorf("it ends with %d, tells %q, opens %d windows and has %d shown", code, told, opened, shown)
+	serveControl(t, folder, first)
+	if code, message, opened := launch(t, nil, "--data", folder); code != 0 || message != "" || opened != 0 || shown != 1 {
+		t.Errorf("it ends with %d, tells %q, opens %d windows and has %d shown", code, message, opened, shown)
 	}
 
-	// Both start at once: the first has the folder and is still reading it.
+	// Both start at once: the first has locked the folder and is still opening it.
 	opening := t.TempDir()
-	code, told, _ := started(t, func() error {
-		serving(t, opening, first)
+	code, message, _ := launch(t, func() error {
+		serveControl(t, opening, first)
 		return fault.New(fault.InUse, "test", "It is in use.")
 	}, "--data", opening)
-	if code != 0 || told != "" || shown != 2 {
-		t.Errorf("beside one that opens it ends with %d, tells %q and has %d shown", code, told, shown)
+	if code != 0 || message != "" || shown != 2 {
+		t.Errorf("beside one that opens it ends with %d, tells %q and has %d shown", code, message, shown)
 	}
 }
 
@@ -67,31 +68,31 @@ func TestWhatKeepsTheWindowFromOpeningIsTold(t *testing.T) {
 	fails := func() error {
 		return fault.New("passphrase_wrong", "test", "The passphrase does not open this data folder.")
 	}
-	if code, told, _ := started(t, fails, "--data", t.TempDir()); code == 0 || told != "The passphrase does not open this data folder." {
-		t.Errorf("it ends with %d and tells %q", code, told)
+	if code, message, _ := launch(t, fails, "--data", t.TempDir()); code == 0 || message != "The passphrase does not open this data folder." {
+		t.Errorf("it ends with %d and tells %q", code, message)
 	}
-	if code, told, _ := started(t, fails, "--data", t.TempDir(), "--ready", "ready.json"); code == 0 || told != "" {
-		t.Errorf("a script gets %d, and a message that nobody closes: %q", code, told)
+	if code, message, _ := launch(t, fails, "--data", t.TempDir(), "--ready", "ready.json"); code == 0 || message != "" {
+		t.Errorf("a script gets %d, and a message that nobody closes: %q", code, message)
 	}
 	folder := t.TempDir()
-	serving(t, folder, http.NotFoundHandler())
-	if code, told, opened := started(t, fails, "--data", folder); code == 0 || opened != 0 || !strings.Contains(told, "without a window") {
-		t.Errorf("beside a Holdfast without a window it ends with %d and tells %q", code, told)
+	serveControl(t, folder, http.NotFoundHandler())
+	if code, message, opened := launch(t, fails, "--data", folder); code == 0 || opened != 0 || !strings.Contains(message, "without a window") {
+		t.Errorf("beside a Holdfast without a window it ends with %d and tells %q", code, message)
 	}
 	const page = "http://127.0.0.1:7400/?token=abc"
 	shown := t.TempDir()
-	serving(t, shown, browser.WithAddress(http.NotFoundHandler(), page))
+	serveControl(t, shown, browser.WithAddress(http.NotFoundHandler(), page))
 	for language, want := range map[string]string{"en_GB.UTF-8": "Open " + page, "de_DE.UTF-8": "Öffnen Sie in einem Browser " + page} {
 		t.Setenv("LC_ALL", language)
-		if code, told, _ := started(t, fails, "--data", shown); code == 0 || !strings.Contains(told, want) {
-			t.Errorf("beside one in a browser it ends with %d and tells %q, want %q", code, told, want)
+		if code, message, _ := launch(t, fails, "--data", shown); code == 0 || !strings.Contains(message, want) {
+			t.Errorf("beside one in a browser it ends with %d and tells %q, want %q", code, message, want)
 		}
 	}
 }
 
-// Cobra ends a program that Explorer starts, with a hint to use a console.
+// By default, Cobra exits when Explorer starts the program, with a hint to use a console.
 func TestAnIconOpensTheWindow(t *testing.T) {
-	if started(t, func() error { return nil }, "--data", t.TempDir()); cobra.MousetrapHelpText != "" {
+	if launch(t, func() error { return nil }, "--data", t.TempDir()); cobra.MousetrapHelpText != "" {
 		t.Errorf("Explorer's start ends with %q", cobra.MousetrapHelpText)
 	}
 }

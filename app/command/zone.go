@@ -29,21 +29,21 @@ func (c *client) zone(ctx context.Context) (*time.Location, error) {
 	return sla.ZoneNamed(setup.Zone)
 }
 
-// atMinute formats an instant to the minute; it returns "" for none.
-func atMinute(at *time.Time, zone *time.Location) string {
+// formatMinute formats an instant to the minute; it returns "" for none.
+func formatMinute(at *time.Time, zone *time.Location) string {
 	if at == nil || at.IsZero() {
 		return ""
 	}
 	return at.In(zone).Format("2006-01-02 15:04")
 }
 
-// withZone formats an instant that stands alone, together with the name of its zone.
-func withZone(at time.Time, zone *time.Location) string {
-	return atMinute(&at, zone) + " " + zone.String()
+// formatWithZone formats an instant that stands alone, together with the name of its zone.
+func formatWithZone(at time.Time, zone *time.Location) string {
+	return formatMinute(&at, zone) + " " + zone.String()
 }
 
-// dateOrMinute formats a text that is an instant, leaving out the time at midnight. Other texts are returned unchanged.
-func dateOrMinute(instant string, zone *time.Location) string {
+// formatDateOrMinute formats a text that is an instant, leaving out the time at midnight. Other texts are returned unchanged.
+func formatDateOrMinute(instant string, zone *time.Location) string {
 	at, err := time.Parse(time.RFC3339, instant)
 	if err != nil {
 		return instant
@@ -51,11 +51,11 @@ func dateOrMinute(instant string, zone *time.Location) string {
 	if at = at.In(zone); at.Hour()+at.Minute()+at.Second() == 0 {
 		return at.Format(time.DateOnly)
 	}
-	return atMinute(&at, zone)
+	return formatMinute(&at, zone)
 }
 
-// dateOnly formats the value of a date-only field, as the day's midnight in zone.
-func dateOnly(stored, layout string, zone *time.Location) string {
+// formatDate formats the value of a date-only field, as the day's midnight in zone.
+func formatDate(stored, layout string, zone *time.Location) string {
 	at, err := time.Parse(time.RFC3339, stored)
 	if err != nil {
 		return stored

@@ -10,19 +10,20 @@ import (
 	"holdfast/backend/itsm/knowledge"
 )
 
-// offered gives an article as it is agreed, if it is for the portal; otherwise nil.
-func (v *visit) offered(id record.ID) *record.State {
+// publishedArticle returns the committed state of an article that is published in the portal. It returns nil otherwise, and for
+// visitors who are not members.
+func (v *visit) publishedArticle(id record.ID) *record.State {
 	state := v.services.Desk.AgreedShelf().One(id)
-	if state == nil || state.Archived || !v.Member() || state.Text(knowledge.FieldStatus) != knowledge.Published || !state.Shown(knowledge.FieldInPortal).AsFlag() {
+	if state == nil || state.Archived || !v.IsMember() || state.Text(knowledge.FieldStatus) != knowledge.Published || !state.Shown(knowledge.FieldInPortal).AsFlag() {
 		return nil
 	}
 	return state
 }
 
-func (v *visit) articles() error {
+func (v *visit) articleListPage() error {
 	table := v.services.Tables.For(knowledge.Article)
 	ids := table.Having(map[string][]string{knowledge.FieldInPortal: {query.Yes}})
-	if words := v.Typed("q"); words != "" {
+	if words := v.FormValue("q"); words != "" {
 		hits, err := v.services.Search.Search(v.r.Context(), search.Request{Text: words, Kinds: []string{knowledge.Article}, Limit: table.Len()})
 		if err != nil {
 			return err
@@ -32,19 +33,19 @@ func (v *visit) articles() error {
 			ids = append(ids, hit.ID)
 		}
 	}
-	var lines []line
-	for i := 0; i < len(ids) && len(lines) < 2*linesShown; i++ {
-		if state := v.offered(ids[i]); state != nil {
-			lines = append(lines, v.lineOf(state))
+	var rows []listRow
+	for i := 0; i < len(ids) && len(rows) < 2*pageSize; i++ {
+		if state := v.publishedArticle(ids[i]); state != nil {
+			rows = append(rows, v.newListRow(state))
 		}
 	}
-	return v.show("articles", v.Say("Articles"), lines)
+	return v.render("articles", v.Translate("Articles"), rows)
 }
 
-func (v *visit) article() error {
-	state := v.offered(cmp.Or(v.named(), &record.State{}).ID)
+func (v *visit) articlePage() error {
+	state := v.publishedArticle(cmp.Or(v.requestedRecord(), &record.State{}).ID)
 	if state == nil {
-		return errNotHere
+		return errPageNotFound
 	}
-	return v.show("article", state.Text(knowledge.FieldTitle), said{On: state.ID, Text: state.Text(knowledge.FieldBody), Files: attachment.Of(state)})
+	return v.render("article", state.Text(knowledge.FieldTitle), message{RecordID: state.ID, Text: state.Text(knowledge.FieldBody), Files: attachment.Of(state)})
 }

@@ -1,7 +1,7 @@
 package portal
 
-// inGerman has the portal's words, and the states that new sites begin with.
-var inGerman = map[string]string{
+// germanMessages translates the portal's texts and the default workflow states.
+var germanMessages = map[string]string{
 	"New":               "Neu",
 	"Assigned":          "Zugewiesen",
 	"In progress":       "In Bearbeitung",

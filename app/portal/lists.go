@@ -22,30 +22,30 @@ import (
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
-// line is a record in a list.
-type line struct {
+// listRow is a record as a list shows it.
+type listRow struct {
 	ID                            record.ID
 	Number, Title, Status, Caller string
 	Created                       clock.Stamp
 }
 
-func (v *visit) lineOf(state *record.State) line {
-	one := line{
+func (v *visit) newListRow(state *record.State) listRow {
+	one := listRow{
 		ID: state.ID, Number: cmp.Or(state.Text(trait.FieldNumber), v.services.Provisional(state)), Title: state.Text(trait.FieldTitle),
-		Status: v.Say(v.services.StatusOf(ticketservice.CurrentTicket(v.shelf, state))), Created: state.Created.When(),
+		Status: v.Translate(v.services.StatusOf(ticketservice.CurrentTicket(v.records, state))), Created: state.Created.When(),
 	}
-	if caller := state.Ref(trait.FieldCaller); caller != v.me.ID && (v.followsDirectly(state) || !v.follows(state)) {
-		one.Caller = v.services.Desk.NameOf(caller)
+	if requester := state.Ref(trait.FieldCaller); requester != v.person.ID && (v.followsDirectly(state) || !v.follows(state)) {
+		one.Caller = v.services.Desk.NameOf(requester)
 	}
 	return one
 }
 
-// colleagues gives the visitor and those who are in a team with them, as that is agreed.
+// colleagues returns the ids of the visitor and of everyone in the same teams, according to committed data.
 func (v *visit) colleagues() []record.ID {
-	shelf, ids := v.services.Desk.AgreedShelf(), []record.ID{v.me.ID}
+	shelf, ids := v.services.Desk.AgreedShelf(), []record.ID{v.person.ID}
 	for _, team := range shelf.All(identity.Team, nil) {
 		members := team.Refs(identity.FieldMembers)
-		if v.me.Ref(identity.FieldTeam) != team.ID && !slices.Contains(members, v.me.ID) {
+		if v.person.Ref(identity.FieldTeam) != team.ID && !slices.Contains(members, v.person.ID) {
 			continue
 		}
 		ids = append(ids, members...)
@@ -58,16 +58,16 @@ func (v *visit) colleagues() []record.ID {
 	return ids
 }
 
-const linesShown = 25
+const pageSize = 25
 
-// ticketsOf gives a page of the tickets that some people called for or the visitor watches, newest first.
-func (v *visit) ticketsOf(callers []record.ID, offset int, phases ...workflow.Phase) (lines []line, more bool, err error) {
+// listTickets returns, newest first, one page of the tickets that the given people requested or that the visitor watches.
+func (v *visit) listTickets(requesters []record.ID, offset int, phases ...workflow.Phase) (lines []listRow, more bool, err error) {
 	table := v.services.Tables.For(ticket.Incident)
-	wanted := query.Request{Only: []record.ID{}, Filters: map[string][]string{}, Order: query.OrderCreated, Descending: true, Offset: offset, Limit: linesShown}
-	wanted.Only = append(wanted.Only, table.Having(map[string][]string{trait.FieldWatchers: {v.me.ID.String()}})...)
-	wanted.Only = append(wanted.Only, table.Having(map[string][]string{trait.FieldCaller: uuid.UUIDs(callers).Strings()})...)
+	wanted := query.Request{Only: []record.ID{}, Filters: map[string][]string{}, Order: query.OrderCreated, Descending: true, Offset: offset, Limit: pageSize}
+	wanted.Only = append(wanted.Only, table.Having(map[string][]string{trait.FieldWatchers: {v.person.ID.String()}})...)
+	wanted.Only = append(wanted.Only, table.Having(map[string][]string{trait.FieldCaller: uuid.UUIDs(requesters).Strings()})...)
 	if !slices.Contains(phases, desk.PhaseMerged) {
-		survivors, err := v.survivorsOf(table, wanted.Only)
+		survivors, err := v.mergeTargets(table, wanted.Only)
 		if err != nil {
 			return nil, false, err
 		}
@@ -81,20 +81,20 @@ func (v *visit) ticketsOf(callers []record.ID, offset int, phases ...workflow.Ph
 		return nil, false, err
 	}
 	for _, row := range page.Rows {
-		if state := v.shelf.One(row.ID); state != nil {
-			lines = append(lines, v.lineOf(state))
+		if state := v.records.One(row.ID); state != nil {
+			lines = append(lines, v.newListRow(state))
 		}
 	}
-	return lines, offset+linesShown < page.Total, nil
+	return lines, offset+pageSize < page.Total, nil
 }
 
-func (v *visit) home() (err error) {
+func (v *visit) homePage() (err error) {
 	var page struct {
 		Outages []string
 		Asked   api.AskedOfYou
-		Lines   []line
+		Lines   []listRow
 	}
-	if v.Member() {
+	if v.IsMember() {
 		if _, page.Outages, err = continuityapi.StatusHTML(v.services, false, time.UTC); err != nil {
 			return err
 		}
@@ -102,25 +102,25 @@ func (v *visit) home() (err error) {
 	if page.Asked, err = v.services.Approvals(); err != nil {
 		return err
 	}
-	if page.Lines, _, err = v.ticketsOf([]record.ID{v.me.ID}, 0, workflow.Open, workflow.Paused, workflow.Resolved); err != nil {
+	if page.Lines, _, err = v.listTickets([]record.ID{v.person.ID}, 0, workflow.Open, workflow.Paused, workflow.Resolved); err != nil {
 		return err
 	}
-	return v.show("home", v.Say("How can we help?"), page)
+	return v.render("home", v.Translate("How can we help?"), page)
 }
 
-func (v *visit) tickets() error {
-	from, _ := strconv.ParseUint(v.Typed("from"), 10, 24) // anything else is the beginning
-	lines, more, err := v.ticketsOf(v.colleagues(), int(from), workflow.Open, workflow.Paused, workflow.Resolved, workflow.Closed, desk.PhaseMerged)
+func (v *visit) ticketListPage() error {
+	from, _ := strconv.ParseUint(v.FormValue("from"), 10, 24) // an invalid offset means the first page
+	lines, more, err := v.listTickets(v.colleagues(), int(from), workflow.Open, workflow.Paused, workflow.Resolved, workflow.Closed, desk.PhaseMerged)
 	if err != nil {
 		return err
 	}
-	return v.show("tickets", v.Say("Your tickets and your team's"), map[string]any{"Lines": lines, "More": more, "Next": from + linesShown})
+	return v.render("tickets", v.Translate("Your tickets and your team's"), map[string]any{"Lines": lines, "More": more, "Next": from + pageSize})
 }
 
-func (v *visit) status() error {
+func (v *visit) statusPage() error {
 	html, _, err := continuityapi.StatusHTML(v.services, v.Language == identity.German, v.zone())
 	if err != nil {
 		return err
 	}
-	return v.show("status", v.Say("Status"), template.HTML(html))
+	return v.render("status", v.Translate("Status"), template.HTML(html))
 }

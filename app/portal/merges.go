@@ -12,28 +12,29 @@ import (
 	ticketservice "holdfast/backend/itsm/ticket/service"
 )
 
-// survivorsMax bounds how many of a visitor's merged tickets are followed for the home page, newest first.
-const survivorsMax = 100
+// mergeTargetsMax limits how many of a visitor's merged tickets are resolved for the home page, newest first.
+const mergeTargetsMax = 100
 
-// thread is a ticket whose conversation the visitor reads from some instant on; zero: from its creation.
+// thread is a ticket whose conversation the visitor may read from the instant since. Zero means from its creation.
 type thread struct {
 	state *record.State
 	since clock.Stamp
 }
 
-// threadsOf returns what the visitor reads on a ticket's page; nothing if they do not follow it. They read all of their own tickets.
-// Of a ticket into which one of theirs was merged they read only what follows the merge, because the rest is somebody else's case.
-func (v *visit) threadsOf(page *record.State) (threads []thread) {
+// visibleThreads returns what the visitor may read on a ticket's page, or nothing if they do not follow it. They read all of their own
+// tickets. Of a ticket into which one of theirs was merged they read only what follows the merge, because the rest is somebody else's
+// case.
+func (v *visit) visibleThreads(page *record.State) (threads []thread) {
 	if !ticket.Is(page.Kind) {
 		return nil
 	}
-	family, since := ticketservice.WithMerged(v.shelf, page), map[record.ID]clock.Stamp{}
+	family, since := ticketservice.WithMerged(v.records, page), map[record.ID]clock.Stamp{}
 	for _, one := range family {
 		if !v.followsDirectly(one) {
 			continue
 		}
 		since[one.ID] = 0
-		for _, target := range ticketservice.MergeTargets(v.shelf, one) {
+		for _, target := range ticketservice.MergeTargets(v.records, one) {
 			if earlier, known := since[target.Ticket.ID]; !known || target.Since < earlier {
 				since[target.Ticket.ID] = target.Since
 			}
@@ -47,38 +48,40 @@ func (v *visit) threadsOf(page *record.State) (threads []thread) {
 	return threads
 }
 
-// forOtherRequester reports whether a reply belongs to the other side of a merge, also one that has been undone. Replies of earlier
+// isForOtherRequester reports whether a reply belongs to the other side of a merge, also one that has been undone. Replies of earlier
 // releases have no audience, so their author decides.
-func (v *visit) forOtherRequester(t thread, reply record.Item) bool {
-	if reply.Author == v.me.ID {
+func (v *visit) isForOtherRequester(t thread, reply record.Item) bool {
+	if reply.Author == v.person.ID {
 		return false
 	}
 	if audience := ticket.AudienceOf(t.state.ID, reply); len(audience) > 0 {
 		return !slices.ContainsFunc(audience, func(id record.ID) bool {
-			one := v.shelf.One(id)
+			one := v.records.One(id)
 			return one != nil && v.followsDirectly(one)
 		})
 	}
-	return reply.Value.AsNamed()[trait.ItemOutside].AsFlag() && (t.since != 0 || ticketservice.JoinedByMerge(v.shelf, t.state, reply.Author))
+	return reply.Value.AsNamed()[trait.ItemOutside].AsFlag() && (t.since != 0 || ticketservice.JoinedByMerge(v.records, t.state, reply.Author))
 }
 
+// followsDirectly reports whether the visitor takes part in a ticket, or a colleague requested it.
 func (v *visit) followsDirectly(state *record.State) bool {
-	return ticketservice.TakesPart(state, v.me.ID) || slices.Contains(v.colleagues(), state.Ref(trait.FieldCaller))
+	return ticketservice.TakesPart(state, v.person.ID) || slices.Contains(v.colleagues(), state.Ref(trait.FieldCaller))
 }
 
-func (v *visit) follows(state *record.State) bool { return len(v.threadsOf(state)) > 0 }
+// follows reports whether the visitor follows a ticket, directly or through a merge.
+func (v *visit) follows(state *record.State) bool { return len(v.visibleThreads(state)) > 0 }
 
-// survivorsOf returns the tickets into which some of the given ones were merged.
-func (v *visit) survivorsOf(table *query.Table, tickets []record.ID) (survivors []record.ID, err error) {
+// mergeTargets returns the tickets into which some of the given ones were merged.
+func (v *visit) mergeTargets(table *query.Table, tickets []record.ID) (survivors []record.ID, err error) {
 	merged, err := table.List(query.Request{
 		Only: tickets, Filters: map[string][]string{query.FacetPhase: {desk.PhaseMerged}},
-		Order: query.OrderCreated, Descending: true, Limit: survivorsMax,
+		Order: query.OrderCreated, Descending: true, Limit: mergeTargetsMax,
 	})
 	if err != nil {
 		return nil, err
 	}
 	for _, row := range merged.Rows {
-		if current := ticketservice.CurrentTicket(v.shelf, v.shelf.One(row.ID)); current != nil {
+		if current := ticketservice.CurrentTicket(v.records, v.records.One(row.ID)); current != nil {
 			survivors = append(survivors, current.ID)
 		}
 	}

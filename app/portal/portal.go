@@ -1,5 +1,5 @@
-// Package portal serves those who ask for help, in a browser. Its pages are made on the node and work without scripts. It hands out nothing of the API: each
-// page picks what its visitor may see.
+// Package portal is the self-service portal for requesters. Its pages are rendered on the node and work without JavaScript. It does not
+// expose the API: each page selects what its visitor may see.
 package portal
 
 import (
@@ -13,17 +13,17 @@ import (
 	"holdfast/backend/itsm/integration/connection"
 )
 
-// Config is what a portal is made of.
+// Config holds the dependencies of the portal.
 type Config struct {
 	Node    func() (*connector.Connector, error)
-	Secret  []byte // signs its cookies
-	Address string // where it is served, unless its record says otherwise
+	Secret  []byte // signs the cookies
+	Address string // the portal's URL, unless its record names another
 }
 
 type portal struct {
 	Config
-	links links
-	tries tries
+	links   signInLinks
+	limiter rateLimiter
 }
 
 const (
@@ -31,74 +31,75 @@ const (
 	filesBytesMax = 25 << 20
 )
 
-// New gives the handler of all below connection.PortalPath.
+// New returns the handler for everything below connection.PortalPath.
 func New(c Config) http.Handler {
 	p, mux := &portal{Config: c}, http.NewServeMux()
-	add := func(who access, routes map[string]func(*visit) error) {
+	add := func(level access, routes map[string]func(*visit) error) {
 		for route, handle := range routes {
-			mux.Handle(strings.Replace(route, " ", " "+connection.PortalPath, 1), p.page(who, handle))
+			mux.Handle(strings.Replace(route, " ", " "+connection.PortalPath, 1), p.pageHandler(level, handle))
 		}
 	}
 	add(anybody, map[string]func(*visit) error{
-		"GET sign-in": (*visit).signInPage, "POST sign-in/mail": (*visit).mailLink, "POST sign-in/directory": (*visit).signInByDirectory,
+		"GET sign-in": (*visit).signInPage, "POST sign-in/mail": (*visit).requestSignInLink, "POST sign-in/directory": (*visit).signInByDirectory,
 		"GET sign-in/link/{token}": (*visit).linkPage, "POST sign-in/link/{token}": (*visit).signInByLink,
-		"GET sign-in/provider": (*visit).toProvider, "GET sign-in/callback": (*visit).fromProvider, "POST sign-out": (*visit).signOut,
-		"GET colour.css": (*visit).colour, "GET ": func(*visit) error { return errNotHere },
+		"GET sign-in/provider": (*visit).redirectToProvider, "GET sign-in/callback": (*visit).providerCallback, "POST sign-out": (*visit).signOut,
+		"GET colour.css": (*visit).colourStylesheet, "GET ": func(*visit) error { return errPageNotFound },
 	})
 	add(guests, map[string]func(*visit) error{
-		"GET {$}": (*visit).home, "GET tickets": (*visit).tickets, "GET report": (*visit).reportPage, "POST report": (*visit).report,
-		"GET records/{id}": (*visit).recordPage, "POST records/{id}": (*visit).answer, "POST records/{id}/vote": (*visit).vote,
-		"POST records/{id}/survey":                    (*visit).rate,
-		"GET records/{id}/attachments/{file}/content": (*visit).file,
+		"GET {$}": (*visit).homePage, "GET tickets": (*visit).ticketListPage, "GET report": (*visit).incidentPage, "POST report": (*visit).submitIncident,
+		"GET records/{id}": (*visit).recordPage, "POST records/{id}": (*visit).submitReply, "POST records/{id}/vote": (*visit).submitVote,
+		"POST records/{id}/survey":                    (*visit).submitRating,
+		"GET records/{id}/attachments/{file}/content": (*visit).downloadFile,
 	})
 	add(members, map[string]func(*visit) error{
-		"GET order": (*visit).catalogue, "GET order/{id}/{form}": (*visit).order, "POST order/{id}/{form}": (*visit).order,
-		"GET articles": (*visit).articles, "GET articles/{id}": (*visit).article, "GET status": (*visit).status,
+		"GET order": (*visit).cataloguePage, "GET order/{id}/{form}": (*visit).orderPage, "POST order/{id}/{form}": (*visit).orderPage,
+		"GET articles": (*visit).articleListPage, "GET articles/{id}": (*visit).articlePage, "GET status": (*visit).statusPage,
 	})
-	mux.Handle("GET "+connection.PortalPath+"static/{file}", http.HandlerFunc(static))
+	mux.Handle("GET "+connection.PortalPath+"static/{file}", http.HandlerFunc(serveStatic))
 	mux.Handle("GET /{$}", http.RedirectHandler(connection.PortalPath, http.StatusSeeOther))
 	return http.NewCrossOriginProtection().Handler(mux)
 }
 
-// access says for whom a page is.
+// access is the level that a visitor needs to open a page.
 type access int
 
 const (
 	anybody access = iota
-	guests         // whom the desk knows, be it from a mail
-	members        // of the house
+	guests         // anybody with a person record, even if it was only created from a mail
+	members        // members of the organisation
 )
 
-var errNotHere = fault.New(fault.NotFound, "portal", "There is no such page, or it is not for you.")
+var errPageNotFound = fault.New(fault.NotFound, "portal", "There is no such page, or it is not for you.")
 
-func (p *portal) page(who access, handle func(*visit) error) http.HandlerFunc {
+// pageHandler wraps a page with the security headers, the access check, form parsing and error handling.
+func (p *portal) pageHandler(level access, handle func(*visit) error) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Security-Policy", "default-src 'self'; frame-ancestors 'none'; base-uri 'none'; form-action 'self'")
 		w.Header().Set("X-Content-Type-Options", "nosniff")
 		w.Header().Set("Referrer-Policy", "same-origin")
 		w.Header().Set("Cache-Control", "no-store")
-		v, err := p.begin(w, r)
+		v, err := p.newVisit(w, r)
 		if err != nil {
 			http.Error(w, fault.SentenceOf(err), http.StatusServiceUnavailable)
 			return
 		}
 		switch {
-		case who != anybody && v.me == nil:
-			v.seal(returnCookie, strings.NewReplacer("/vote", "", "/survey", "").Replace(r.URL.Path), linkTime)
-			err = v.goTo("sign-in")
-		case who == members && !v.Member():
-			err = errNotHere
+		case level != anybody && v.person == nil:
+			v.setSignedCookie(returnCookie, strings.NewReplacer("/vote", "", "/survey", "").Replace(r.URL.Path), linkLifetime)
+			err = v.redirect("sign-in")
+		case level == members && !v.IsMember():
+			err = errPageNotFound
 		default:
 			if err = v.readForm(); err == nil {
 				err = handle(v)
 			}
 		}
 		if err != nil {
-			v.fail(err)
+			v.renderError(err)
 		}
 	}
 }
 
-func static(w http.ResponseWriter, r *http.Request) {
+func serveStatic(w http.ResponseWriter, r *http.Request) {
 	http.ServeFileFS(w, r, frontend.Portal, "portal/"+r.PathValue("file"))
 }

@@ -18,103 +18,108 @@ import (
 
 const unknownVisitor = "The service desk does not know you, or no longer. Ask there."
 
+// mailbox returns the oldest active mailbox that can send, or nil.
 func (v *visit) mailbox() *record.State {
 	return cmp.Or(slices.DeleteFunc(connector.Senders(v.services.Desk.AgreedShelf()), func(one *record.State) bool { return !connection.Runs(one) })...)
 }
 
-func (v *visit) mailsLinks() bool {
-	return !v.house.Shown(connection.FieldNoLinks).AsFlag() && v.mailbox() != nil
+func (v *visit) canMailLinks() bool {
+	return !v.settings.Shown(connection.FieldNoLinks).AsFlag() && v.mailbox() != nil
 }
 
 func (v *visit) directory() *record.State {
-	return v.services.Desk.AgreedShelf().One(v.house.Ref(connection.FieldDirectory))
+	return v.services.Desk.AgreedShelf().One(v.settings.Ref(connection.FieldDirectory))
 }
 
 func (v *visit) signInPage() error {
-	ways := struct{ Mail, Directory, Provider bool }{v.mailsLinks(), connection.Runs(v.directory()), v.house.Text(connection.FieldIssuer) != ""}
-	return v.show("sign-in", v.Say("Sign in"), ways)
+	methods := struct{ Mail, Directory, Provider bool }{v.canMailLinks(), connection.Runs(v.directory()), v.settings.Text(connection.FieldIssuer) != ""}
+	return v.render("sign-in", v.Translate("Sign in"), methods)
 }
 
-func (v *visit) turnAway(why string) error {
-	v.Mistake = why
+// rejectSignIn shows the sign-in page again with an error message.
+func (v *visit) rejectSignIn(why string) error {
+	v.ErrorMessage = why
 	return v.signInPage()
 }
 
-// mailLink answers the same whether the address is known or not.
-func (v *visit) mailLink() error {
-	address := cmp.Or(mail.Addresses(v.Typed("email"))...).Email
+// requestSignInLink mails a sign-in link. It responds in the same way whether or not the address is known.
+func (v *visit) requestSignInLink() error {
+	address := cmp.Or(mail.Addresses(v.FormValue("email"))...).Email
 	book, err := v.node.Book()
 	switch person := book.At(address); {
-	case err != nil || !v.mailsLinks():
-		return cmp.Or[error](err, errNotHere)
+	case err != nil || !v.canMailLinks():
+		return cmp.Or[error](err, errPageNotFound)
 	case address == "":
-		return v.turnAway("Type your whole e-mail address.")
-	case !v.mayTry(address):
+		return v.rejectSignIn("Type your whole e-mail address.")
+	case !v.allowSignInAttempt(address):
 		return v.signInPage()
-	case person == nil && v.ofTheHouse(address), person != nil && identity.Works(person):
+	case person == nil && v.isOwnDomain(address), person != nil && identity.Works(person):
 		return v.sendLink(address)
 	}
 	if err := v.node.SendNow(v.r.Context(), v.mailbox(), "", "", ""); err != nil {
-		return ours(err)
+		return internalError(err)
 	}
-	return v.linkSent()
+	return v.linkSentPage()
 }
 
 func (v *visit) sendLink(address string) error {
-	text := v.Say("This link signs you in once, within 15 minutes. If you did not ask for it, do nothing.") +
-		"\n\n<" + v.address() + "sign-in/link/" + v.portal.links.make(address, v.services.Now()) + ">"
-	if err := v.node.SendNow(v.r.Context(), v.mailbox(), address, v.House()+": "+v.Say("Sign in"), text); err != nil {
-		return ours(err)
+	text := v.Translate("This link signs you in once, within 15 minutes. If you did not ask for it, do nothing.") +
+		"\n\n<" + v.baseURL() + "sign-in/link/" + v.portal.links.issue(address, v.services.Now()) + ">"
+	if err := v.node.SendNow(v.r.Context(), v.mailbox(), address, v.PortalName()+": "+v.Translate("Sign in"), text); err != nil {
+		return internalError(err)
 	}
-	return v.linkSent()
+	return v.linkSentPage()
 }
 
-// ours keeps from visitors what is meant for administrators.
-func ours(err error) error {
+// internalError hides from visitors an error that is meant for administrators.
+func internalError(err error) error {
 	return fault.Wrap(err, fault.Unavailable, "portal", "A server that the portal needs fails.")
 }
 
-func (v *visit) linkSent() error { return v.show("link-sent", v.Say("Look into your mail"), nil) }
+func (v *visit) linkSentPage() error {
+	return v.render("link-sent", v.Translate("Look into your mail"), nil)
+}
 
-// linkPage asks for a click, because mail scanners open every link.
-func (v *visit) linkPage() error { return v.show("link", v.Say("Sign in"), nil) }
+// linkPage asks for a click before it uses the link, because mail scanners open every link.
+func (v *visit) linkPage() error { return v.render("link", v.Translate("Sign in"), nil) }
 
 func (v *visit) signInByLink() error {
-	address, holds := v.portal.links.use(v.r.PathValue("token"), v.services.Now())
-	if !holds {
-		return v.turnAway("This link was used, or has run out. Ask for a new one.")
+	address, valid := v.portal.links.redeem(v.r.PathValue("token"), v.services.Now())
+	if !valid {
+		return v.rejectSignIn("This link was used, or has run out. Ask for a new one.")
 	}
-	if account, claimed := strings.CutPrefix(v.unseal(claimCookie), address+" "); claimed {
-		return v.admit(mail.Address{Email: address}, identity.FieldSignInID, account)
+	if account, claimed := strings.CutPrefix(v.signedCookie(claimCookie), address+" "); claimed {
+		return v.startSession(mail.Address{Email: address}, identity.FieldSignInID, account)
 	}
-	if !v.mailsLinks() {
-		return v.turnAway("Open the link in the browser in which you began to sign in.")
+	if !v.canMailLinks() {
+		return v.rejectSignIn("Open the link in the browser in which you began to sign in.")
 	}
-	return v.admit(mail.Address{Email: address}, "", "")
+	return v.startSession(mail.Address{Email: address}, "", "")
 }
 
 func (v *visit) signInByDirectory() error {
-	if !connection.Runs(v.directory()) || !v.mayTry(v.Typed("login")) {
+	if !connection.Runs(v.directory()) || !v.allowSignInAttempt(v.FormValue("login")) {
 		return v.signInPage()
 	}
 	directory, err := v.node.OpenDirectory(v.r.Context(), v.directory())
 	if err != nil {
-		return ours(err)
+		return internalError(err)
 	}
 	defer directory.Close()
-	entry, err := directory.SignIn(v.Typed("login"), v.r.PostForm.Get("password"), v.services.Now())
+	entry, err := directory.SignIn(v.FormValue("login"), v.r.PostForm.Get("password"), v.services.Now())
 	if err != nil {
-		return ours(err)
+		return internalError(err)
 	}
 	if entry == nil {
-		return v.turnAway("The user name or the password is wrong.")
+		return v.rejectSignIn("The user name or the password is wrong.")
 	}
 	who := mail.Address{Name: entry.Texts[identity.FieldTitle], Email: entry.Texts[identity.FieldEmail]}
-	return v.admit(who, identity.FieldDirectoryID, people.DirectoryID(v.directory().ID, entry.ID))
+	return v.startSession(who, identity.FieldDirectoryID, people.DirectoryID(v.directory().ID, entry.ID))
 }
 
-// admit begins the session of whoever has an account, which a field of their record keeps, or else has proved an address.
-func (v *visit) admit(who mail.Address, field, account string) error {
+// startSession signs in the person whose record has the account in field, or else the person with the verified address, who is created
+// if necessary.
+func (v *visit) startSession(who mail.Address, field, account string) error {
 	book, err := v.node.Book()
 	if err != nil {
 		return err
@@ -127,20 +132,21 @@ func (v *visit) admit(who mail.Address, field, account string) error {
 		}
 		person = v.services.Desk.Shelf().One(id)
 	}
-	if person == nil || !identity.Works(person) || cmp.Or(person.Text(field), account) != account { // the address may have been somebody else's
-		return v.turnAway(unknownVisitor)
+	// the address may have belonged to somebody else before
+	if person == nil || !identity.Works(person) || cmp.Or(person.Text(field), account) != account {
+		return v.rejectSignIn(unknownVisitor)
 	}
 	if field != "" {
 		if err := v.save(v.services.Desk.Keeping(desk.Creation{ID: person.ID, Fields: map[string]record.Value{field: record.Text(account)}})); err != nil {
 			return err
 		}
 	}
-	v.seal(sessionCookie, person.ID.String(), sessionTime)
-	v.seal(returnCookie, "", 0)
-	return v.goTo(strings.TrimPrefix(v.unseal(returnCookie), connection.PortalPath))
+	v.setSignedCookie(sessionCookie, person.ID.String(), sessionLifetime)
+	v.setSignedCookie(returnCookie, "", 0)
+	return v.redirect(strings.TrimPrefix(v.signedCookie(returnCookie), connection.PortalPath))
 }
 
 func (v *visit) signOut() error {
-	v.seal(sessionCookie, "", 0)
-	return v.goTo("sign-in")
+	v.setSignedCookie(sessionCookie, "", 0)
+	return v.redirect("sign-in")
 }

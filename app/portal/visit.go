@@ -28,21 +28,21 @@ import (
 	"holdfast/backend/itsm/integration/connection"
 )
 
-// visit is one request, and what the templates may ask of it.
+// visit is the context of one request. The templates in pages.html use its exported fields and methods by name.
 type visit struct {
 	portal   *portal
 	w        http.ResponseWriter
 	r        *http.Request
 	node     *connector.Connector
 	services *api.Services
-	shelf    *desk.Shelf
-	house    *record.State // the portal's record
-	me       *record.State // nil: nobody has signed in
+	records  *desk.Shelf
+	settings *record.State // the portal's connection record
+	person   *record.State // nil unless somebody is signed in
 
-	Language string
-	Title    string
-	Mistake  string
-	Page     any
+	Language     string
+	Title        string
+	ErrorMessage string
+	Page         any
 }
 
 //go:embed pages.html
@@ -50,62 +50,64 @@ var pagesText string
 
 var pages = sync.OnceValue(func() *template.Template { return template.Must(template.New("").Parse(pagesText)) })
 
-func (p *portal) begin(w http.ResponseWriter, r *http.Request) (*visit, error) {
+// newVisit loads the portal's settings, the signed-in person and the language for a request.
+func (p *portal) newVisit(w http.ResponseWriter, r *http.Request) (*visit, error) {
 	node, err := p.Node()
 	if err != nil {
 		return nil, err
 	}
-	agreed := node.Services.Desk.AgreedShelf()
-	v := &visit{portal: p, w: w, r: r, node: node, services: node.Services, shelf: node.Services.Desk.Shelf(), house: connector.Portal(agreed)}
-	if v.house == nil {
+	committed := node.Services.Desk.AgreedShelf()
+	v := &visit{portal: p, w: w, r: r, node: node, services: node.Services, records: node.Services.Desk.Shelf(), settings: connector.Portal(committed)}
+	if v.settings == nil {
 		return nil, fault.New(fault.Unavailable, "portal", "No portal is open here. An administrator sets one up in Holdfast, under Connections.")
 	}
-	id, _ := uuid.Parse(v.unseal(sessionCookie)) // anything else is nobody
-	if person := cmp.Or(agreed.One(id), v.shelf.One(id)); person != nil && identity.Works(person) {
-		v.me, v.services = person, v.services.As(id)
+	id, _ := uuid.Parse(v.signedCookie(sessionCookie)) // an invalid id matches nobody
+	if person := cmp.Or(committed.One(id), v.records.One(id)); person != nil && identity.Works(person) {
+		v.person, v.services = person, v.services.As(id)
 	}
 	v.chooseLanguage()
-	return v, agreed.Err()
+	return v, committed.Err()
 }
 
 func (v *visit) chooseLanguage() {
 	const year = 365 * 24 * time.Hour
 	chosen := v.r.URL.Query().Get("language")
 	v.Language = "en"
-	if strings.HasPrefix(cmp.Or(chosen, v.unseal(languageCookie), v.r.Header.Get("Accept-Language")), identity.German) {
+	if strings.HasPrefix(cmp.Or(chosen, v.signedCookie(languageCookie), v.r.Header.Get("Accept-Language")), identity.German) {
 		v.Language = identity.German
 	}
 	if chosen != "" {
-		v.seal(languageCookie, v.Language, year)
+		v.setSignedCookie(languageCookie, v.Language, year)
 	}
 }
 
-// readForm keeps files in memory: a temporary file would not be encrypted.
+// readForm parses the request's form. It keeps files in memory, because a temporary file would not be encrypted.
 func (v *visit) readForm() error {
-	most := int64(formBytesMax)
-	if v.me != nil {
-		most += filesBytesMax
+	sizeMax := int64(formBytesMax)
+	if v.person != nil {
+		sizeMax += filesBytesMax
 	}
-	v.r.Body = http.MaxBytesReader(v.w, v.r.Body, most)
-	err := cmp.Or(v.r.ParseForm(), v.r.ParseMultipartForm(most))
+	v.r.Body = http.MaxBytesReader(v.w, v.r.Body, sizeMax)
+	err := cmp.Or(v.r.ParseForm(), v.r.ParseMultipartForm(sizeMax))
 	if err != nil && !errors.Is(err, http.ErrNotMultipart) || len(v.r.Form.Encode()) > formBytesMax {
 		return fault.New(fault.Invalid, "portal", "That is too much: files may have 25 MB together. Go back and send less.")
 	}
 	return nil
 }
 
-func (v *visit) show(page, title string, content any) error {
+// render writes a page, with status 422 if an error message is set.
+func (v *visit) render(page, title string, content any) error {
 	status := http.StatusOK
-	if v.Mistake != "" {
+	if v.ErrorMessage != "" {
 		status = http.StatusUnprocessableEntity
 	}
-	if v.shelf.Err() != nil {
-		return v.shelf.Err()
+	if v.records.Err() != nil {
+		return v.records.Err()
 	}
-	return v.write(status, page, title, content)
+	return v.renderWithStatus(status, page, title, content)
 }
 
-func (v *visit) write(status int, page, title string, content any) error {
+func (v *visit) renderWithStatus(status int, page, title string, content any) error {
 	v.Title, v.Page = title, content
 	var out bytes.Buffer
 	for _, part := range []string{"head", page, "foot"} {
@@ -115,90 +117,98 @@ func (v *visit) write(status int, page, title string, content any) error {
 	}
 	v.w.Header().Set("Content-Type", "text/html; charset=utf-8")
 	v.w.WriteHeader(status)
-	_, _ = out.WriteTo(v.w) // the visitor has gone
+	_, _ = out.WriteTo(v.w) // a failure means that the visitor has disconnected
 	return nil
 }
 
-func (v *visit) fail(err error) {
+func (v *visit) renderError(err error) {
 	status := map[fault.Code]int{fault.NotFound: http.StatusNotFound, fault.Invalid: http.StatusBadRequest}[fault.CodeOf(err)]
-	if v.Mistake = fault.SentenceOf(err); status == 0 {
+	if v.ErrorMessage = fault.SentenceOf(err); status == 0 {
 		v.node.Log.Warn("a page of the portal fails", "page", v.r.Pattern, "error", err)
-		status, v.Mistake = http.StatusServiceUnavailable, "That does not work right now. Go back and try again later, or call the service desk."
+		status, v.ErrorMessage = http.StatusServiceUnavailable, "That does not work right now. Go back and try again later, or call the service desk."
 	}
-	if v.write(status, "failed", v.Say("That did not work"), nil) != nil {
-		http.Error(v.w, v.Mistake, status)
+	if v.renderWithStatus(status, "failed", v.Translate("That did not work"), nil) != nil {
+		http.Error(v.w, v.ErrorMessage, status)
 	}
 }
 
-func (v *visit) goTo(page string) error {
+func (v *visit) redirect(page string) error {
 	http.Redirect(v.w, v.r, connection.PortalPath+page, http.StatusSeeOther)
 	return nil
 }
 
-// address never follows from the request: whoever asks for a link could have it lead to themselves.
-func (v *visit) address() string { return cmp.Or(connection.PortalAddress(v.house), v.portal.Address) }
+// baseURL returns the portal's address. It never comes from the request, because an attacker could then make a sign-in link point to
+// their own server.
+func (v *visit) baseURL() string {
+	return cmp.Or(connection.PortalAddress(v.settings), v.portal.Address)
+}
 
-// named gives the record that the address names; nil: there is none.
-func (v *visit) named() *record.State {
-	id, _ := uuid.Parse(v.r.PathValue("id")) // anything else names none
-	if state := v.shelf.One(id); state != nil && !state.Archived {
+// requestedRecord returns the record whose id is in the URL, or nil if it does not exist or is archived.
+func (v *visit) requestedRecord() *record.State {
+	id, _ := uuid.Parse(v.r.PathValue("id")) // an invalid id matches no record
+	if state := v.records.One(id); state != nil && !state.Archived {
 		return state
 	}
 	return nil
 }
 
-func (v *visit) site() string { return v.shelf.SiteOf(v.me, v.node.SiteFor(v.shelf, v.house)) }
+func (v *visit) site() string {
+	return v.records.SiteOf(v.person, v.node.SiteFor(v.records, v.settings))
+}
 
 func (v *visit) zone() *time.Location { return v.services.ZoneOfSite(v.site()) }
 
-func (v *visit) ofTheHouse(address string) bool {
-	return slices.ContainsFunc(v.house.Texts(connection.FieldDomains), func(domain string) bool { return mail.Domain(domain) == mail.Domain(address) })
+func (v *visit) isOwnDomain(address string) bool {
+	return slices.ContainsFunc(v.settings.Texts(connection.FieldDomains), func(domain string) bool { return mail.Domain(domain) == mail.Domain(address) })
 }
 
-// Member reports whether the visitor belongs to the house.
-func (v *visit) Member() bool {
-	if v.me == nil {
+// IsMember reports whether the visitor belongs to the organisation: they are in its directory, have a role, or have an address in one
+// of its domains.
+func (v *visit) IsMember() bool {
+	if v.person == nil {
 		return false
 	}
-	vouched := v.me.Text(identity.FieldDirectoryID) != ""
-	return vouched || len(v.me.Texts(identity.FieldRoles)) > 0 || v.ofTheHouse(v.me.Text(identity.FieldEmail))
+	vouched := v.person.Text(identity.FieldDirectoryID) != ""
+	return vouched || len(v.person.Texts(identity.FieldRoles)) > 0 || v.isOwnDomain(v.person.Text(identity.FieldEmail))
 }
 
-// Name gives the visitor's; "" before they sign in.
-func (v *visit) Name() string { return cmp.Or(v.me, &record.State{}).Text(identity.FieldTitle) }
+// Name returns the visitor's name, or "" before they sign in.
+func (v *visit) Name() string { return cmp.Or(v.person, &record.State{}).Text(identity.FieldTitle) }
 
-// Owner tells the drafts of people apart who share a browser.
-func (v *visit) Owner() string { return cmp.Or(v.me, &record.State{}).ID.String() }
+// DraftOwner returns an id that separates the drafts of people who share a browser.
+func (v *visit) DraftOwner() string { return cmp.Or(v.person, &record.State{}).ID.String() }
 
-// House gives what the portal is called.
-func (v *visit) House() string { return v.house.Text(trait.FieldTitle) }
+// PortalName returns the title of the portal.
+func (v *visit) PortalName() string { return v.settings.Text(trait.FieldTitle) }
 
-// Welcome gives the house's own words.
-func (v *visit) Welcome() template.HTML { return v.Prose(v.house.Text(trait.FieldDescription)) }
+// Welcome returns the organisation's welcome text.
+func (v *visit) Welcome() template.HTML {
+	return v.RenderMarkdown(v.settings.Text(trait.FieldDescription))
+}
 
-// Say gives the portal's words in the visitor's language.
-func (v *visit) Say(words string) string {
+// Translate returns one of the portal's texts in the visitor's language.
+func (v *visit) Translate(words string) string {
 	if v.Language == identity.German {
-		return cmp.Or(inGerman[words], words)
+		return cmp.Or(germanMessages[words], words)
 	}
 	return words
 }
 
-// Prose gives Markdown as safe HTML, with its pictures at the portal's addresses.
-func (v *visit) Prose(text string) template.HTML {
+// RenderMarkdown converts Markdown to safe HTML, with image URLs that point to the portal.
+func (v *visit) RenderMarkdown(text string) template.HTML {
 	return template.HTML(strings.ReplaceAll(v.services.Markdown.HTML(text), `src="`+api.Base+"/", `src="`+connection.PortalPath))
 }
 
-// Typed gives what the visitor sent in a field.
-func (v *visit) Typed(name string) string {
+// FormValue returns a submitted field, trimmed and with normalised line endings.
+func (v *visit) FormValue(name string) string {
 	return strings.TrimSpace(strings.ToValidUTF8(strings.ReplaceAll(v.r.Form.Get(name), "\r\n", "\n"), ""))
 }
 
-// Once gives what makes a form count once, however often it is sent.
-func (v *visit) Once() string { return cmp.Or(v.Typed("once"), rand.Text()) }
+// IdempotencyKey returns the token that makes a form count only once, however often it is submitted.
+func (v *visit) IdempotencyKey() string { return cmp.Or(v.FormValue("once"), rand.Text()) }
 
-// When gives an instant at the visitor's site.
-func (v *visit) When(at clock.Stamp) string {
+// FormatTime formats an instant in the time zone of the visitor's site.
+func (v *visit) FormatTime(at clock.Stamp) string {
 	local := at.Time().In(v.zone())
 	return pdf.Moment(local, v.Language == identity.German) + " " + local.Location().String()
 }

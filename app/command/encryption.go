@@ -13,19 +13,20 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// Variables of the environment that open an encrypted data folder. A passphrase is no flag: other users of the computer can read those.
+// The environment variables that unlock an encrypted data folder. The passphrase is not a flag, because other users of the computer can
+// read command lines.
 const (
-	passphraseVariable = "HOLDFAST_PASSPHRASE"
-	againVariable      = "HOLDFAST_PASSPHRASE_AGAIN" // beside the recovery code: the same, to make it the folder's new one
-	recoveryVariable   = "HOLDFAST_RECOVERY_CODE"
+	passphraseVariable      = "HOLDFAST_PASSPHRASE"
+	passphraseAgainVariable = "HOLDFAST_PASSPHRASE_AGAIN" // repeats the passphrase, to set it as the new one when the recovery code is used
+	recoveryVariable        = "HOLDFAST_RECOVERY_CODE"
 )
 
-// codeAlone is for whoever opened a folder with its recovery code where nothing else will open it the next time.
-const codeAlone = "This computer has no keyring that Holdfast can use, so the data folder needs its recovery code at the next start, too. " +
-	"To open it with a passphrase from then on, set the same one in " + passphraseVariable + " and " + againVariable + " beside the code."
+// recoveryCodeOnlyNotice warns that a folder that was opened with its recovery code will need the code again.
+const recoveryCodeOnlyNotice = "This computer has no keyring that Holdfast can use, so the data folder needs its recovery code at the next start, too. " +
+	"To open it with a passphrase from then on, set the same one in " + passphraseVariable + " and " + passphraseAgainVariable + " beside the code."
 
 func (e *environment) keys() datafolder.Keys {
-	keys := datafolder.Keys{Keyring: e.Keyring, Passphrase: os.Getenv(passphraseVariable), Again: os.Getenv(againVariable), Recovery: e.recovery}
+	keys := datafolder.Keys{Keyring: e.Keyring, Passphrase: os.Getenv(passphraseVariable), Again: os.Getenv(passphraseAgainVariable), Recovery: e.recovery}
 	if keys.Recovery == "" {
 		keys.Recovery = os.Getenv(recoveryVariable)
 	}
@@ -36,8 +37,8 @@ func encryptFlag(c *cobra.Command, encrypt *bool) {
 	c.Flags().BoolVar(encrypt, "encrypt", false, "encrypt the data folder, with this computer's keyring or with the passphrase in "+passphraseVariable)
 }
 
-// showRecovery prints a recovery code where there is one.
-func showRecovery(w io.Writer, code string) {
+// printRecoveryCode prints a recovery code with instructions, unless it is empty.
+func printRecoveryCode(w io.Writer, code string) {
 	if code == "" {
 		return
 	}
@@ -66,7 +67,7 @@ func (e *environment) recoveryCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return e.print(map[string]string{"recovery": code}, func(w io.Writer) { showRecovery(w, code) })
+			return e.print(map[string]string{"recovery": code}, func(w io.Writer) { printRecoveryCode(w, code) })
 		},
 	}
 }

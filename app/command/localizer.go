@@ -12,28 +12,30 @@ import (
 	"holdfast/backend/itsm/ticket"
 )
 
-// wording is how records are shown: states, priorities and categories stand in the words of the site, so the labels beside them stand in its language.
-type wording struct {
+// localizer translates the labels in printed records. States, priorities and categories are in the site's language, so the labels
+// beside them must be too.
+type localizer struct {
 	german bool
 	zone   *time.Location // in which times are shown
 }
 
-// germanStates are what a site that was begun in German calls the states of a ticket.
+// germanStates are the default ticket states of a site that was created in German.
 var germanStates = []string{"Neu", "Zugewiesen", "In Bearbeitung", "Zurückgestellt", "Gelöst", "Geschlossen", "Abgebrochen"}
 
-// wordingOf tells the language of a site by what it calls most states of an incident.
-func wordingOf(ctx context.Context, to *client) (wording, error) {
+// fetchLocalizer returns a localizer for the site's language and time zone.
+func fetchLocalizer(ctx context.Context, to *client) (localizer, error) {
 	var all api.KindList
 	if err := to.call(ctx, http.MethodGet, "/kinds", nil, &all); err != nil {
-		return wording{}, err
+		return localizer{}, err
 	}
-	spoken := spokenIn(all.Kinds)
+	labels := detectLanguage(all.Kinds)
 	var err error
-	spoken.zone, err = to.zone(ctx)
-	return spoken, err
+	labels.zone, err = to.zone(ctx)
+	return labels, err
 }
 
-func spokenIn(kinds []api.KindDetail) wording {
+// detectLanguage chooses German if most incident states have their default German labels.
+func detectLanguage(kinds []api.KindDetail) localizer {
 	german, states := 0, 0
 	for i := range kinds {
 		if kinds[i].Name != ticket.Incident {
@@ -48,18 +50,18 @@ func spokenIn(kinds []api.KindDetail) wording {
 			}
 		}
 	}
-	return wording{german: 2*german > states}
+	return localizer{german: 2*german > states}
 }
 
-// field gives the label of a field. Fields of one's own are called as the organisation calls them.
-func (w wording) field(name, label string) string {
+// fieldLabel translates the label of a field. Custom fields keep the organisation's label.
+func (w localizer) fieldLabel(name, label string) string {
 	if !w.german {
 		return label
 	}
-	return cmp.Or(vocabulary.GermanField(name), w.word(label))
+	return cmp.Or(vocabulary.GermanField(name), w.translate(label))
 }
 
-// germanWords are the words of a shown record that are no field.
+// germanWords translates the labels that are not field labels.
 var germanWords = map[string]string{
 	"Opened": "Angelegt", "Changed": "Geändert", "Created": "Angelegt", "Due": "Fällig", "Kind": "Art", "Site": "Standort", "Number": "Nummer",
 	"May be a duplicate of": "Vielleicht ein Duplikat von",
@@ -73,8 +75,8 @@ var germanWords = map[string]string{
 	"is backed up by": "wird gesichert von", "backs up": "sichert",
 }
 
-// word gives one of the program's own words.
-func (w wording) word(english string) string {
+// translate translates one of the program's own labels.
+func (w localizer) translate(english string) string {
 	if w.german {
 		return cmp.Or(germanWords[strings.TrimSpace(english)], english)
 	}

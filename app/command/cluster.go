@@ -23,15 +23,15 @@ import (
 )
 
 func (e *environment) inviteCommand() *cobra.Command {
-	wish := api.InviteWish{}
+	request := api.InviteWish{}
 	c := &cobra.Command{
 		Use: "invite", Short: "Invite a device or a node", Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
-			return e.writing(c.Context(), func(to *client) error {
+			return e.withWritingClient(c.Context(), func(to *client) error {
 				var invite api.Invite
 				var err error
-				if wish.Person, err = to.personID(c.Context(), wish.Person); err == nil {
-					err = to.call(c.Context(), http.MethodPost, "/sync/invites", wish, &invite)
+				if request.Person, err = to.personID(c.Context(), request.Person); err == nil {
+					err = to.call(c.Context(), http.MethodPost, "/sync/invites", request, &invite)
 				}
 				if err != nil {
 					return err
@@ -41,19 +41,19 @@ func (e *environment) inviteCommand() *cobra.Command {
 					return err
 				}
 				return e.print(invite, func(w io.Writer) {
-					fmt.Fprintf(w, "%s\n\nFor one %s, until %s.\n", invite.Text, invite.Role, withZone(invite.Expires, zone))
+					fmt.Fprintf(w, "%s\n\nFor one %s, until %s.\n", invite.Text, invite.Role, formatWithZone(invite.Expires, zone))
 				})
 			})
 		},
 	}
-	c.Flags().StringVar(&wish.Role, "role", "desktop", "desktop or node")
-	c.Flags().StringVar(&wish.Site, "site", "", "the code of the device's site; this device's own when left out")
-	c.Flags().StringVar(&wish.Person, "person", "", "the person who will work on it, by name or id; left out: somebody new, who says the name on joining")
-	c.Flags().IntVar(&wish.Hours, "hours", 24, "how long it can be used")
+	c.Flags().StringVar(&request.Role, "role", "desktop", "desktop or node")
+	c.Flags().StringVar(&request.Site, "site", "", "the code of the device's site; this device's own when left out")
+	c.Flags().StringVar(&request.Person, "person", "", "the person who will work on it, by name or id; left out: somebody new, who says the name on joining")
+	c.Flags().IntVar(&request.Hours, "hours", 24, "how long it can be used")
 	return c
 }
 
-// personID gives the id of the person that a name or an id means. Faults: fault.NotFound, fault.Conflict (several are called that).
+// personID resolves a person's name or id. It fails with fault.NotFound, or with fault.Conflict if several people have the name.
 func (c *client) personID(ctx context.Context, named string) (string, error) {
 	const op = "command.person"
 	if named == "" || uuid.Validate(named) == nil {
@@ -100,10 +100,10 @@ func (e *environment) membersCommand() *cobra.Command {
 		Use: "members", Short: "Show, promote, move or remove the nodes that agree on the order of changes", Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			if (move == "") != (address == "") {
-				return misuse{errors.New("--node and --address go together")}
+				return usageError{errors.New("--node and --address go together")}
 			}
-			return e.writing(c.Context(), func(to *client) error {
-				if err := to.named(c.Context(), &move, &promote, &remove); err != nil {
+			return e.withWritingClient(c.Context(), func(to *client) error {
+				if err := to.resolveDevices(c.Context(), &move, &promote, &remove); err != nil {
 					return err
 				}
 				method, path, in := http.MethodGet, "/sync/members", any(nil)
@@ -134,9 +134,9 @@ func printMembers(w io.Writer, members api.Members) {
 	table := tabwriter.NewWriter(w, 0, 4, 2, ' ', 0)
 	fmt.Fprintln(table, "ID\tNAME\tADDRESS\tVOTE\tLEADER\tREACHED")
 	for _, m := range members.Members {
-		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\t%s\n", m.ID, m.Name, m.Address, yes(m.Voter), leads(&m, members.Seen), reached(&m, members.Seen))
+		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\t%s\n", m.ID, m.Name, m.Address, yesNo(m.Voter), leaderCell(&m, members.Seen), reachedCell(&m, members.Seen))
 	}
-	// The table only fails when the terminal does.
+	// Flushing only fails if the terminal does.
 	_ = table.Flush()
 	switch {
 	case members.Outside != "":
@@ -151,24 +151,24 @@ func printMembers(w io.Writer, members api.Members) {
 	}
 }
 
-func leads(m *api.Member, seen bool) string {
-	if seen {
+func leaderCell(m *api.Member, fromDesktop bool) string {
+	if fromDesktop {
 		return "ask a node"
 	}
-	return yes(m.Leader)
+	return yesNo(m.Leader)
 }
 
-func reached(m *api.Member, seen bool) string {
+func reachedCell(m *api.Member, fromDesktop bool) string {
 	switch {
-	case m.Unknown && seen:
+	case m.Unknown && fromDesktop:
 		return "ask a node"
 	case m.Unknown:
 		return "ask the leader"
 	}
-	return yes(m.Healthy)
+	return yesNo(m.Healthy)
 }
 
-func yes(is bool) string {
+func yesNo(is bool) string {
 	if is {
 		return "yes"
 	}
@@ -179,7 +179,7 @@ func (e *environment) statusCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "status", Short: "Show how this device is doing", Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
-			return e.using(c.Context(), func(to *client) error {
+			return e.withClient(c.Context(), func(to *client) error {
 				var status api.Status
 				if err := to.call(c.Context(), http.MethodGet, "/status", nil, &status); err != nil {
 					return err
@@ -200,14 +200,14 @@ func printStatus(w io.Writer, status *api.Status, zone *time.Location) {
 		w,
 		"%s\n%s to be agreed, %s a decision.\n",
 		status.Sentence,
-		counted(status.Waiting, "change waits", "changes wait"),
-		counted(status.Decisions, "thing needs", "things need"),
+		pluralise(status.Waiting, "change waits", "changes wait"),
+		pluralise(status.Decisions, "thing needs", "things need"),
 	)
-	if status.Backup != nil { // on a node, a check tells when there is none
+	if status.Backup != nil { // on a node, a health check reports a missing backup
 		fmt.Fprintf(
 			w,
 			"The last backup of this device was made and proven on %s: %s\n",
-			withZone(status.Backup.At, zone),
+			formatWithZone(status.Backup.At, zone),
 			status.Backup.File,
 		)
 	}
@@ -228,7 +228,7 @@ func printStatus(w io.Writer, status *api.Status, zone *time.Location) {
 		if p.LastExchange != nil {
 			last = p.LastExchange.In(zone).Format("2006-01-02 15:04:05 MST")
 		}
-		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\n", p.Name, p.Role, p.Address, yes(p.Connected), last)
+		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\n", p.Name, p.Role, p.Address, yesNo(p.Connected), last)
 	}
 	fmt.Fprintln(table, "\nRECORDS\tCOUNT")
 	kinds := make([]string, 0, len(status.Records))
@@ -239,7 +239,7 @@ func printStatus(w io.Writer, status *api.Status, zone *time.Location) {
 	for _, kind := range kinds {
 		fmt.Fprintf(table, "%s\t%d\n", kind, status.Records[kind])
 	}
-	// The table only fails when the terminal does.
+	// Flushing only fails if the terminal does.
 	_ = table.Flush()
 }
 
@@ -247,18 +247,18 @@ func (e *environment) doctorCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "doctor", Short: "Read and check everything on this device", Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
-			return e.using(c.Context(), func(to *client) error {
+			return e.withClient(c.Context(), func(to *client) error {
 				var checkup api.Checkup
 				if err := to.call(c.Context(), http.MethodPost, "/doctor", nil, &checkup); err != nil {
 					return err
 				}
-				ill := slices.ContainsFunc(checkup.Checks, func(check api.Check) bool { return !check.OK })
+				unhealthy := slices.ContainsFunc(checkup.Checks, func(check api.Check) bool { return !check.OK })
 				err := e.print(checkup, func(w io.Writer) {
 					for _, check := range checkup.Checks {
 						fmt.Fprintf(w, "%-8s %-4s %s\n", check.Name, map[bool]string{true: "ok", false: "BAD"}[check.OK], check.Sentence)
 					}
 				})
-				if err == nil && ill {
+				if err == nil && unhealthy {
 					err = errFindings
 				}
 				return err
@@ -280,7 +280,7 @@ func (e *environment) openapiCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "openapi", Short: "Print the description of the API", Args: noArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
-			to := &client{http: &http.Client{Transport: direct{api.New(api.Config{Modules: program.APIModules(), Version: e.Version, Log: e.logger()})}}}
+			to := &client{http: &http.Client{Transport: inProcessTransport{api.New(api.Config{Modules: program.APIModules(), Version: e.Version, Log: e.logger()})}}}
 			var description json.RawMessage
 			if err := to.call(c.Context(), http.MethodGet, "/openapi.json", nil, &description); err != nil {
 				return err

@@ -12,7 +12,7 @@ func TestWhatTheSystemHandsOver(t *testing.T) {
 		`E:\work.bundle`:                 {"/sync", `E:\work.bundle`},
 		"file:///stick/my%20work.bundle": {"/sync", "/stick/my work.bundle"},
 	} {
-		if screen, bundle := opened(argument); [2]string{screen, bundle} != want {
+		if screen, bundle := parseLaunchArgument(argument); [2]string{screen, bundle} != want {
 			t.Errorf("%s leads to %q with %q", argument, screen, bundle)
 		}
 	}

@@ -31,27 +31,27 @@ func (e *environment) newCommand() *cobra.Command {
 		Use: "new KIND FIELD=VALUE…", Short: "Make a record", Args: atLeastOneArg("a kind of records"),
 		Example: `  holdfast new incident title="Printer jams" caller="Ana Lima" impact=3 urgency=2 channel=phone`,
 		RunE: func(c *cobra.Command, args []string) error {
-			return e.using(c.Context(), func(to *client) error {
-				kind, err := kindCalled(c.Context(), to, args[0])
+			return e.withClient(c.Context(), func(to *client) error {
+				kind, err := findKind(c.Context(), to, args[0])
 				if err != nil {
 					return err
 				}
-				links, typed, err := linksIn(c.Context(), to, kind, "", args[1:])
+				links, typed, err := extractLinkEdits(c.Context(), to, kind, "", args[1:])
 				if err != nil {
 					return err
 				}
-				fields, err := newFields(c.Context(), to, kind, typed)
+				fields, err := parseInitialFields(c.Context(), to, kind, typed)
 				if err != nil {
 					return err
 				}
 				var made api.RecordView
 				if err := to.call(c.Context(), http.MethodPost, "/records/"+kind.Name, map[string]any{"fields": fields}, &made); err != nil {
-					return withAsked(err, kind, fields)
+					return withRequiredFieldsHint(err, kind, fields)
 				}
-				if err := linkAll(c.Context(), to, made.ID, links); err != nil {
+				if err := applyLinkEdits(c.Context(), to, made.ID, links); err != nil {
 					return err
 				}
-				return e.printAgreed(c.Context(), to, made.ID)
+				return e.printWhenCommitted(c.Context(), to, made.ID)
 			})
 		},
 	}
@@ -63,94 +63,94 @@ func (e *environment) changeCommand() *cobra.Command {
 		Example: "  holdfast change INC-LYO-00042 status=in_progress assignee=me\n  holdfast change 42 tags+=printer tags-=network notes+=\"Called back\"\n" +
 			"  holdfast change PRB-LYO-00007 links+=INC-LYO-00042 links+=explained_in:KB-00003",
 		RunE: func(c *cobra.Command, args []string) error {
-			return e.using(c.Context(), func(to *client) error {
-				found, err := recordCalled(c.Context(), to, args[0], "")
+			return e.withClient(c.Context(), func(to *client) error {
+				found, err := findRecord(c.Context(), to, args[0], "")
 				if err != nil {
 					return err
 				}
-				kind, err := kindCalled(c.Context(), to, found.Kind)
+				kind, err := findKind(c.Context(), to, found.Kind)
 				if err != nil {
 					return err
 				}
 				if len(args) == 1 {
-					return misuse{fmt.Errorf("say what to change, as field=value")}
+					return usageError{fmt.Errorf("say what to change, as field=value")}
 				}
-				links, typed, err := linksIn(c.Context(), to, kind, found.ID, args[1:])
+				links, typed, err := extractLinkEdits(c.Context(), to, kind, found.ID, args[1:])
 				if err != nil {
 					return err
 				}
-				if err := change(c.Context(), to, kind, found, typed); err != nil {
+				if err := editRecord(c.Context(), to, kind, found, typed); err != nil {
 					return err
 				}
-				if err := linkAll(c.Context(), to, found.ID, links); err != nil {
+				if err := applyLinkEdits(c.Context(), to, found.ID, links); err != nil {
 					return err
 				}
-				return e.printAgreed(c.Context(), to, found.ID)
+				return e.printWhenCommitted(c.Context(), to, found.ID)
 			})
 		},
 	}
 }
 
-// change makes one edit of what somebody typed.
-func change(ctx context.Context, to *client, kind *api.KindDetail, found *api.RecordDetail, typed []string) error {
+// editRecord saves the field assignments as one edit.
+func editRecord(ctx context.Context, to *client, kind *api.KindDetail, found *api.RecordDetail, typed []string) error {
 	if len(typed) == 0 {
 		return nil
 	}
-	changes, err := wishesOf(ctx, to, kind, found, typed)
+	changes, err := buildOperations(ctx, to, kind, found, typed)
 	if err != nil {
 		return err
 	}
-	if err := takeable(ctx, to, found, changes[len(changes)-1]); err != nil {
+	if err := checkReachable(ctx, to, found, changes[len(changes)-1]); err != nil {
 		return err
 	}
 	err = to.call(ctx, http.MethodPost, "/records/"+found.ID+"/changes", map[string]any{"changes": changes}, nil)
-	return withFields(err, found, changes)
+	return withTransitionFieldsHint(err, found, changes)
 }
 
-// printAgreed shows a record once the group has decided on it: by then it has its number.
-func (e *environment) printAgreed(ctx context.Context, to *client, id string) error {
+// printWhenCommitted prints a record after the Raft cluster has decided the edit, so that it has its number.
+func (e *environment) printWhenCommitted(ctx context.Context, to *client, id string) error {
 	to.records = append(to.records, id)
-	if err := e.settled(ctx, to); err != nil {
+	if err := e.awaitCommit(ctx, to); err != nil {
 		return err
 	}
 	var now api.RecordDetail
 	if err := to.call(ctx, http.MethodGet, "/records/"+id, nil, &now); err != nil {
 		return err
 	}
-	links, err := linksOf(ctx, to, id)
+	links, err := fetchLinks(ctx, to, id)
 	if err != nil {
 		return err
 	}
-	spoken, err := wordingOf(ctx, to)
+	labels, err := fetchLocalizer(ctx, to)
 	if err != nil {
 		return err
 	}
-	return e.print(now, func(w io.Writer) { writeRecord(w, &now, links, spoken) })
+	return e.print(now, func(w io.Writer) { writeRecord(w, &now, links, labels) })
 }
 
-// assignment is "field=value", "field+=value" or "field-=value" as somebody typed it.
+// assignment is a parsed argument of the form field=value, field+=value or field-=value.
 type assignment struct {
 	field api.FieldMeta
 	sign  byte // '+', '-' or 0
-	word  string
+	value string
 }
 
-func assignmentOf(kind *api.KindDetail, typed string) (assignment, error) {
+func parseAssignment(kind *api.KindDetail, typed string) (assignment, error) {
 	name, word, separated := strings.Cut(typed, "=")
-	a := assignment{word: word}
+	a := assignment{value: word}
 	if cut := len(name) - 1; separated && cut > 0 && (name[cut] == '+' || name[cut] == '-') {
 		a.sign, name = name[cut], name[:cut]
 	}
-	at := fieldCalled(kind, name)
+	at := findField(kind, name)
 	if !separated || at < 0 {
-		return a, noField(kind, typed, name, separated)
+		return a, invalidAssignmentError(kind, typed, name, separated)
 	}
 	a.field = kind.Fields[at]
 	return a, nil
 }
 
-// fieldCalled gives the place of the field that a word names, or -1: by its name, by what people call it, or as the title or name that every kind has.
-func fieldCalled(kind *api.KindDetail, word string) int {
+// findField returns the index of the field with a name or label, or -1. "title" and "name" both find the kind's title field.
+func findField(kind *api.KindDetail, word string) int {
 	called := func(f api.FieldMeta) bool {
 		return f.Name == word || f.Name == record.OwnPrefix+word || strings.EqualFold(f.Label, word)
 	}
@@ -161,8 +161,8 @@ func fieldCalled(kind *api.KindDetail, word string) int {
 	return at
 }
 
-// noField says what is wrong with an assignment that names no field.
-func noField(kind *api.KindDetail, typed, name string, separated bool) error {
+// invalidAssignmentError explains an argument that has no "=" or names an unknown field, and suggests the nearest field.
+func invalidAssignmentError(kind *api.KindDetail, typed, name string, separated bool) error {
 	const op = "command.field"
 	names, labels := make([]string, 0, len(kind.Fields)), map[string]string{}
 	for _, field := range kind.Fields {
@@ -175,25 +175,25 @@ func noField(kind *api.KindDetail, typed, name string, separated bool) error {
 	if !separated {
 		return fault.Newf(fault.Invalid, op, "%q sets nothing. Write it as field=value; the fields of %s are %s.", typed, kind.Label, all)
 	}
-	meant := finding.Nearest(name, names)
-	if label := finding.Nearest(name, slices.Sorted(maps.Keys(labels))); meant == "" && label != "" {
-		meant = labels[label]
+	suggestion := finding.Nearest(name, names)
+	if label := finding.Nearest(name, slices.Sorted(maps.Keys(labels))); suggestion == "" && label != "" {
+		suggestion = labels[label]
 	}
-	if meant != "" {
-		meant = " Did you mean " + meant + "?"
+	if suggestion != "" {
+		suggestion = " Did you mean " + suggestion + "?"
 	}
-	return fault.Newf(fault.Invalid, op, "%s has no field called %q.%s There are: %s.", kind.Label, name, meant, all)
+	return fault.Newf(fault.Invalid, op, "%s has no field called %q.%s There are: %s.", kind.Label, name, suggestion, all)
 }
 
-// newFields gives the values that a new record is made with.
-func newFields(ctx context.Context, to *client, kind *api.KindDetail, typed []string) (map[string]any, error) {
+// parseInitialFields converts assignments into the field values of a new record.
+func parseInitialFields(ctx context.Context, to *client, kind *api.KindDetail, typed []string) (map[string]any, error) {
 	fields := map[string]any{}
 	for _, one := range typed {
-		a, err := assignmentOf(kind, one)
+		a, err := parseAssignment(kind, one)
 		if err != nil {
 			return nil, err
 		}
-		value, err := valueFor(ctx, to, &a.field, a.word)
+		value, err := parseValue(ctx, to, &a.field, a.value)
 		if err != nil {
 			return nil, err
 		}
@@ -206,44 +206,46 @@ func newFields(ctx context.Context, to *client, kind *api.KindDetail, typed []st
 	return fields, nil
 }
 
-// wishesOf gives the steps of a change. What a step through the life cycle asks for goes with it.
-func wishesOf(ctx context.Context, to *client, kind *api.KindDetail, found *api.RecordDetail, typed []string) ([]api.ChangeWish, error) {
-	var wishes []api.ChangeWish
+// buildOperations converts assignments into the operations of an edit. A workflow transition comes last and carries the fields that it
+// requires.
+func buildOperations(ctx context.Context, to *client, kind *api.KindDetail, found *api.RecordDetail, typed []string) ([]api.ChangeWish, error) {
+	var operations []api.ChangeWish
 	var step *api.ChangeWish
 	for _, one := range typed {
-		a, err := assignmentOf(kind, one)
+		a, err := parseAssignment(kind, one)
 		if err != nil {
 			return nil, err
 		}
-		value, err := valueFor(ctx, to, &a.field, a.word)
+		value, err := parseValue(ctx, to, &a.field, a.value)
 		if err != nil {
 			return nil, err
 		}
-		wish := wishFor(&a, value, found)
-		if wish.Op == string(record.OpTransition) {
-			step = &wish
+		operation := operationFor(&a, value, found)
+		if operation.Op == string(record.OpTransition) {
+			step = &operation
 			continue
 		}
-		wishes = append(wishes, wish)
+		operations = append(operations, operation)
 	}
 	if step == nil {
-		return wishes, nil
+		return operations, nil
 	}
 	step.With = map[string]any{}
-	wishes = slices.DeleteFunc(wishes, func(w api.ChangeWish) bool {
-		ofSet := w.Op == string(record.OpAdd) || w.Op == string(record.OpRemove) // a step holds one value for a field
-		along := !ofSet && asksFor(kind, found, step.To, w.Field)
+	operations = slices.DeleteFunc(operations, func(w api.ChangeWish) bool {
+		ofSet := w.Op == string(record.OpAdd) || w.Op == string(record.OpRemove) // a transition carries only one value per field
+		along := !ofSet && isRequiredByTransition(kind, found, step.To, w.Field)
 		if along {
 			step.With[w.Field] = w.Value
 		}
 		return along
 	})
-	return append(wishes, *step), nil
+	return append(operations, *step), nil
 }
 
-// asksFor reports whether a field belongs to the way to a state: where that is further than the record's page offers, whether any step asks for it.
-func asksFor(kind *api.KindDetail, found *api.RecordDetail, state, field string) bool {
-	if at := stepTo(found, state); at >= 0 {
+// isRequiredByTransition reports whether the transition to a state requires a field. If the state is not directly reachable, it reports
+// whether any transition does.
+func isRequiredByTransition(kind *api.KindDetail, found *api.RecordDetail, state, field string) bool {
+	if at := findTransition(found, state); at >= 0 {
 		return slices.ContainsFunc(found.Next[at].Required, func(f api.FormField) bool { return f.Name == field })
 	}
 	return slices.ContainsFunc(kind.States, func(s api.StateDetail) bool {
@@ -251,14 +253,15 @@ func asksFor(kind *api.KindDetail, found *api.RecordDetail, state, field string)
 	})
 }
 
-// stepTo gives the place of a step among those that lead on, or -1.
-func stepTo(found *api.RecordDetail, state string) int {
+// findTransition returns the index of the record's available transition to a state, or -1.
+func findTransition(found *api.RecordDetail, state string) int {
 	return slices.IndexFunc(found.Next, func(s api.Step) bool { return s.To == state })
 }
 
-// takeable refuses a step to a state that no way leads to from where the record is: the site's nodes would only put it aside for a person to look at.
-func takeable(ctx context.Context, to *client, found *api.RecordDetail, step api.ChangeWish) error {
-	if step.Op != string(record.OpTransition) || len(found.Next) == 0 || stepTo(found, step.To) >= 0 {
+// checkReachable refuses a transition to a state that cannot be reached from the current one. The leader would only park such an edit
+// for review.
+func checkReachable(ctx context.Context, to *client, found *api.RecordDetail, step api.ChangeWish) error {
+	if step.Op != string(record.OpTransition) || len(found.Next) == 0 || findTransition(found, step.To) >= 0 {
 		return nil
 	}
 	var tried api.ManyChanged
@@ -267,13 +270,13 @@ func takeable(ctx context.Context, to *client, found *api.RecordDetail, step api
 		return err
 	}
 	if slices.ContainsFunc(tried.Reasons, func(r api.Refusal) bool { return r.Code == string(workflow.NotAllowed) }) {
-		return noWay(found, step)
+		return unreachableStateError(found, step)
 	}
 	return nil
 }
 
-// noWay names the steps that there are in place of one that leads nowhere.
-func noWay(found *api.RecordDetail, step api.ChangeWish) error {
+// unreachableStateError lists the transitions that are available instead of the requested one.
+func unreachableStateError(found *api.RecordDetail, step api.ChangeWish) error {
 	now := ""
 	for _, field := range found.Fields {
 		if field.Name == step.Field {
@@ -289,21 +292,21 @@ func noWay(found *api.RecordDetail, step api.ChangeWish) error {
 	return fault.Newf(fault.Invalid, "command.step", "From %s no way leads to %s. The steps that there are: %s.", now, step.To, strings.Join(ways, ", "))
 }
 
-// withFields adds to a refusal of a step how the fields are typed that it still asks for.
-func withFields(err error, found *api.RecordDetail, changes []api.ChangeWish) error {
+// withTransitionFieldsHint adds example arguments for the missing fields to the error of a refused transition.
+func withTransitionFieldsHint(err error, found *api.RecordDetail, changes []api.ChangeWish) error {
 	if err == nil || fault.CodeOf(err) != workflow.FieldMissing {
 		return err
 	}
 	var typed []string
 	for _, change := range changes {
-		at := stepTo(found, change.To)
+		at := findTransition(found, change.To)
 		if change.Op != string(record.OpTransition) || at < 0 {
 			continue
 		}
 		for _, asked := range found.Next[at].Required {
 			filled := slices.ContainsFunc(found.Fields, func(f api.FieldView) bool { return f.Name == asked.Name && f.Value != nil && f.Value != "" })
 			if change.With[asked.Name] == nil && !filled {
-				typed = append(typed, asked.Name+"="+examplesOf(asked.Choices))
+				typed = append(typed, asked.Name+"="+exampleValues(asked.Choices))
 			}
 		}
 	}
@@ -313,8 +316,8 @@ func withFields(err error, found *api.RecordDetail, changes []api.ChangeWish) er
 	return fault.New(fault.CodeOf(err), "command.step", fault.SentenceOf(err)+" Type it behind the state: "+strings.Join(typed, " "))
 }
 
-// withAsked adds to a refusal of a new record how the fields are typed that it lacks.
-func withAsked(err error, kind *api.KindDetail, given map[string]any) error {
+// withRequiredFieldsHint adds example arguments for the missing fields to the error of a refused new record.
+func withRequiredFieldsHint(err error, kind *api.KindDetail, given map[string]any) error {
 	if !fault.Is(err, workflow.FieldMissing) {
 		return err
 	}
@@ -324,7 +327,7 @@ func withAsked(err error, kind *api.KindDetail, given map[string]any) error {
 		shown := len(field.ShownWhen) == 0 || slices.ContainsFunc(field.ShownWhen, holds)
 		asked := field.Required && shown || slices.Contains(kind.Asked, field.Name)
 		if asked && given[field.Name] == nil && given[trait.StandIn(field.Name)] == nil {
-			typed = append(typed, field.Name+"="+examplesOf(field.Choices))
+			typed = append(typed, field.Name+"="+exampleValues(field.Choices))
 		}
 	}
 	if len(typed) == 0 {
@@ -333,7 +336,7 @@ func withAsked(err error, kind *api.KindDetail, given map[string]any) error {
 	return fault.New(workflow.FieldMissing, "command.new", fault.SentenceOf(err)+" Add to the command: "+strings.Join(typed, " "))
 }
 
-func examplesOf(choices []api.Choice) string {
+func exampleValues(choices []api.Choice) string {
 	keys := make([]string, 0, len(choices))
 	for _, choice := range choices {
 		keys = append(keys, choice.Key)
@@ -345,33 +348,34 @@ func examplesOf(choices []api.Choice) string {
 	return strings.Join(keys, "|")
 }
 
-func wishFor(a *assignment, value any, found *api.RecordDetail) api.ChangeWish {
-	wish := api.ChangeWish{Op: string(record.OpSet), Field: a.field.Name, Value: value}
+// operationFor converts an assignment into the operation that suits its field's merge rule.
+func operationFor(a *assignment, value any, found *api.RecordDetail) api.ChangeWish {
+	operation := api.ChangeWish{Op: string(record.OpSet), Field: a.field.Name, Value: value}
 	at := slices.IndexFunc(found.Fields, func(f api.FieldView) bool { return f.Name == a.field.Name })
 	if at >= 0 {
-		wish.Seen = found.Fields[at].Seen
+		operation.Seen = found.Fields[at].Seen
 	}
 	switch record.Rule(a.field.Rule) {
 	case record.RuleState:
 		return api.ChangeWish{Op: string(record.OpTransition), Field: a.field.Name, To: fmt.Sprint(value)}
 	case record.RuleText:
-		wish.Op = string(record.OpText)
+		operation.Op = string(record.OpText)
 		if at >= 0 {
-			wish.Base, _ = found.Fields[at].Value.(string)
+			operation.Base, _ = found.Fields[at].Value.(string)
 		}
 	case record.RuleSet:
-		wish.Op = string(record.OpAdd)
+		operation.Op = string(record.OpAdd)
 		if a.sign == '-' {
-			wish.Op = string(record.OpRemove)
+			operation.Op = string(record.OpRemove)
 		}
 	case record.RuleList:
-		wish.Op, wish.Value = string(record.OpAppend), map[string]any{"text": value}
+		operation.Op, operation.Value = string(record.OpAppend), map[string]any{"text": value}
 	}
-	return wish
+	return operation
 }
 
-// valueFor reads what somebody typed as a field takes it.
-func valueFor(ctx context.Context, to *client, field *api.FieldMeta, word string) (any, error) {
+// parseValue converts an argument into a value of the field's type. An empty argument clears the field.
+func parseValue(ctx context.Context, to *client, field *api.FieldMeta, word string) (any, error) {
 	const op = "command.value"
 	if field.ReadOnly {
 		return nil, fault.Newf(fault.Invalid, op, "%s follows from other fields. Change those.", field.Label)
@@ -382,11 +386,11 @@ func valueFor(ctx context.Context, to *client, field *api.FieldMeta, word string
 	switch record.Type(field.Type) {
 	case record.TypeRef:
 		if word == "me" {
-			return myself(ctx, to)
+			return currentPersonID(ctx, to)
 		}
-		id, err := idOf(ctx, to, word, field.Target)
+		id, err := resolveRecordID(ctx, to, word, field.Target)
 		if fault.Is(err, fault.NotFound) {
-			return nil, notHere(field, word)
+			return nil, unknownReferenceError(field, word)
 		}
 		return id, err
 	case record.TypeInteger:
@@ -396,7 +400,7 @@ func valueFor(ctx context.Context, to *client, field *api.FieldMeta, word string
 		}
 		return number, nil
 	case record.TypeMoney:
-		cents, ok := parseAmount(word, languageOf(computerLanguage()))
+		cents, ok := parseAmount(word, supportedLanguage(systemLocale()))
 		if !ok {
 			return nil, fault.Newf(fault.Invalid, op, "%s takes an amount without thousands separators, such as 1249.50, not %q.", field.Label, word)
 		}
@@ -414,13 +418,13 @@ func valueFor(ctx context.Context, to *client, field *api.FieldMeta, word string
 		if err != nil {
 			return nil, err
 		}
-		return instantFor(field, word, zone)
+		return parseInstant(field, word, zone)
 	}
-	return choiceFor(field, word)
+	return parseChoice(field, word)
 }
 
-// notHere says how to go on where a field names somebody or something that is not here.
-func notHere(field *api.FieldMeta, word string) error {
+// unknownReferenceError explains what to do when a field refers to a person or record that does not exist.
+func unknownReferenceError(field *api.FieldMeta, word string) error {
 	who, more := "nothing", ""
 	if field.Target == identity.Person {
 		who = "nobody"
@@ -432,8 +436,8 @@ func notHere(field *api.FieldMeta, word string) error {
 	return fault.New(fault.NotFound, "command.value", sentence)
 }
 
-// myself gives the person who works here.
-func myself(ctx context.Context, to *client) (any, error) {
+// currentPersonID returns the id of the person who uses this device.
+func currentPersonID(ctx context.Context, to *client) (any, error) {
 	var me api.Me
 	if err := to.call(ctx, http.MethodGet, "/me", nil, &me); err != nil {
 		return nil, err
@@ -444,8 +448,8 @@ func myself(ctx context.Context, to *client) (any, error) {
 	return me.Person.ID, nil
 }
 
-// instantFor reads a date, with its time or without, in the site's zone unless it says another.
-func instantFor(field *api.FieldMeta, word string, zone *time.Location) (any, error) {
+// parseInstant parses a date with an optional time, in the site's time zone unless it has an offset.
+func parseInstant(field *api.FieldMeta, word string, zone *time.Location) (any, error) {
 	if day, err := sla.ParseDate(word); err == nil && field.Day { // midnight does not exist on every day
 		return day.Stored(zone).UTC().Format(time.RFC3339), nil
 	}
@@ -460,8 +464,8 @@ func instantFor(field *api.FieldMeta, word string, zone *time.Location) (any, er
 	return nil, fault.Newf(fault.Invalid, "command.value", "%s takes a date such as 2026-03-10 or 2026-03-10 14:00, not %q.", field.Label, word)
 }
 
-// choiceFor gives the key that a word stands for; fields without choices take any text.
-func choiceFor(field *api.FieldMeta, word string) (any, error) {
+// parseChoice returns the key of the choice with a key or label. Fields without fixed choices accept any text.
+func parseChoice(field *api.FieldMeta, word string) (any, error) {
 	words := make([]string, 0, len(field.Choices))
 	for _, choice := range field.Choices {
 		if strings.EqualFold(choice.Key, word) || strings.EqualFold(choice.Label, word) {
@@ -475,8 +479,8 @@ func choiceFor(field *api.FieldMeta, word string) (any, error) {
 	return nil, fault.Newf(fault.Invalid, "command.value", "%s does not take %q. It takes: %s.", field.Label, word, strings.Join(words, ", "))
 }
 
-// idOf finds the one record that a word names: by id, by number, also a former one and without its zeros, or by its whole title.
-func idOf(ctx context.Context, to *client, word, kind string) (string, error) {
+// resolveRecordID finds exactly one record by id, by current or former number, with or without leading zeros, or by its full title.
+func resolveRecordID(ctx context.Context, to *client, word, kind string) (string, error) {
 	if id, err := uuid.Parse(word); err == nil {
 		return id.String(), nil
 	}
@@ -488,7 +492,7 @@ func idOf(ctx context.Context, to *client, word, kind string) (string, error) {
 	if err := to.call(ctx, http.MethodGet, "/search?"+query.Encode(), nil, &result); err != nil {
 		return "", err
 	}
-	hits := surest(result.Hits, word)
+	hits := bestMatches(result.Hits, word)
 	switch {
 	case len(hits) == 1:
 		return hits[0].ID, nil
@@ -497,8 +501,8 @@ func idOf(ctx context.Context, to *client, word, kind string) (string, error) {
 	}
 	names := make([]string, 0, len(hits))
 	for _, hit := range hits[:min(len(hits), 5)] {
-		name := strings.TrimSpace(numberOf(hit) + " " + hit.Title)
-		if numberOf(hit) == "" {
+		name := strings.TrimSpace(displayNumber(hit) + " " + hit.Title)
+		if displayNumber(hit) == "" {
 			name += " (" + hit.Kind + " " + hit.ID + ")"
 		}
 		names = append(names, name)
@@ -506,18 +510,18 @@ func idOf(ctx context.Context, to *client, word, kind string) (string, error) {
 	return "", fault.Newf(fault.Conflict, "command.find", "%q may mean several: %s. Give the whole number, title or id.", word, strings.Join(names, "; "))
 }
 
-func numberOf(hit api.SearchHit) string {
+func displayNumber(hit api.SearchHit) string {
 	if hit.Number != nil {
 		return *hit.Number
 	}
 	return hit.Provisional
 }
 
-// surest gives the hits that a word names most surely: a whole number or title comes before a number without its zeros, and a ticket's own number before one
-// that it had elsewhere.
-func surest(hits []api.SearchHit, word string) []api.SearchHit {
+// bestMatches returns the hits that match a word most exactly. A full number or title beats a number without its zeros, and a ticket's
+// own number beats one that it had in another system.
+func bestMatches(hits []api.SearchHit, word string) []api.SearchHit {
 	own := func(same func(number, word string) bool) func(api.SearchHit) bool {
-		return func(hit api.SearchHit) bool { return same(numberOf(hit), word) }
+		return func(hit api.SearchHit) bool { return same(displayNumber(hit), word) }
 	}
 	former := func(same func(number, word string) bool) func(api.SearchHit) bool {
 		return func(hit api.SearchHit) bool {
@@ -527,30 +531,30 @@ func surest(hits []api.SearchHit, word string) []api.SearchHit {
 	for _, means := range []func(api.SearchHit) bool{
 		func(hit api.SearchHit) bool { return own(strings.EqualFold)(hit) || strings.EqualFold(hit.Title, word) },
 		former(strings.EqualFold),
-		func(hit api.SearchHit) bool { return ticket.Is(hit.Kind) && own(sameNumber)(hit) }, // who says a bare number speaks of a ticket
-		own(sameNumber),
-		former(sameNumber),
+		func(hit api.SearchHit) bool { return ticket.Is(hit.Kind) && own(matchesShortNumber)(hit) }, // a bare number usually means a ticket
+		own(matchesShortNumber),
+		former(matchesShortNumber),
 	} {
 		if slices.ContainsFunc(hits, means) {
 			return slices.DeleteFunc(slices.Clone(hits), func(hit api.SearchHit) bool { return !means(hit) })
 		}
 	}
-	if _, digits := numberParts(word); digits == word {
-		return nil // a number that only a text has names nothing
+	if _, digits := splitNumber(word); digits == word {
+		return nil // digits that only occur in a text identify no record
 	}
 	return hits
 }
 
-// sameNumber reports whether a word is a number as people say it: 42 and INC42 are INC-LYO-00042, and INC0000042 too.
-func sameNumber(number, word string) bool {
-	begin, own := numberParts(number)
-	prefix, given := numberParts(word)
+// matchesShortNumber reports whether a word abbreviates a number: 42 and INC42 match both INC-LYO-00042 and INC0000042.
+func matchesShortNumber(number, word string) bool {
+	begin, own := splitNumber(number)
+	prefix, given := splitNumber(word)
 	return own != "" && strings.TrimLeft(own, "0") == strings.TrimLeft(given, "0") &&
 		strings.Contains(strings.ToUpper(begin), strings.ToUpper(strings.TrimRight(prefix, "- #")))
 }
 
-// numberParts takes a number apart into its digits at the end and what stands before them.
-func numberParts(number string) (begin, digits string) {
+// splitNumber splits a record number into its prefix and its trailing digits.
+func splitNumber(number string) (begin, digits string) {
 	begin = strings.TrimRight(number, "0123456789")
 	return begin, number[len(begin):]
 }

@@ -10,32 +10,32 @@ import (
 	"holdfast/backend/service/form"
 )
 
-// offer is a service with what can be ordered of it.
+// offer is a service with its request forms.
 type offer struct {
 	ID    record.ID
 	Title string
 	Forms []catalogapi.RequestForm
 }
 
-func (v *visit) catalogue() error {
+func (v *visit) cataloguePage() error {
 	var offers []offer
-	for _, service := range v.shelf.All(catalog.Service, nil) {
+	for _, service := range v.records.All(catalog.Service, nil) {
 		if forms := catalogapi.FormsOf(v.services, service); len(forms) > 0 {
 			offers = append(offers, offer{service.ID, service.Text(catalog.FieldTitle), forms})
 		}
 	}
 	slices.SortFunc(offers, func(a, b offer) int { return cmp.Or(len(b.Forms)-len(a.Forms), cmp.Compare(a.Title, b.Title)) })
-	return v.show("catalogue", v.Say("Order something"), offers)
+	return v.render("catalogue", v.Translate("Order something"), offers)
 }
 
-// question is one of a form, as it stands with the answers so far.
+// question is a form question with the visitor's current answer and its validation message.
 type question struct {
 	catalogapi.FormQuestion
 	Name, Answer, Wrong string
 	Asked               bool
 }
 
-var wrongs = map[string]string{
+var validationMessages = map[string]string{
 	"missing":       "This needs an answer.",
 	"no_choice":     "Choose one of these.",
 	"no_number":     "Type a whole number.",
@@ -44,39 +44,39 @@ var wrongs = map[string]string{
 	"too_long":      "This is too long.",
 }
 
-// order shows a form, and sends it once nothing is wrong and the visitor has seen the price that holds.
-func (v *visit) order() error {
-	service := cmp.Or(v.named(), &record.State{})
+// orderPage shows a request form. It submits the order once all answers are valid and the visitor has seen the current price.
+func (v *visit) orderPage() error {
+	service := cmp.Or(v.requestedRecord(), &record.State{})
 	forms := catalogapi.FormsOf(v.services, service)
 	at := slices.IndexFunc(forms, func(f catalogapi.RequestForm) bool { return f.Key == v.r.PathValue("form") })
 	if at < 0 {
-		return errNotHere
+		return errPageNotFound
 	}
 	chosen, answers := forms[at], map[string]string{}
 	for _, q := range chosen.Questions {
-		answers[q.Key] = v.Typed("answer-" + q.Key)
+		answers[q.Key] = v.FormValue("answer-" + q.Key)
 	}
 	answers[form.Caller] = cmp.Or(answers[form.Caller], v.Name())
-	stands, err := catalogapi.CheckForm(v.services, chosen.Key, answers)
+	checked, err := catalogapi.CheckForm(v.services, chosen.Key, answers)
 	switch {
 	case err != nil:
 		return err
 	case !v.r.PostForm.Has("send"):
-		clear(stands.Wrong)
-	case len(stands.Wrong) > 0:
-		v.Mistake = "Nothing was sent yet. Look at the marked answers."
-	case stands.Price != v.Typed("price"):
-		v.Mistake = "Nothing was sent yet. Look at the price, then send it."
+		clear(checked.Wrong)
+	case len(checked.Wrong) > 0:
+		v.ErrorMessage = "Nothing was sent yet. Look at the marked answers."
+	case checked.Price != v.FormValue("price"):
+		v.ErrorMessage = "Nothing was sent yet. Look at the price, then send it."
 	default:
-		request, err := catalogapi.Order(v.services, service, chosen.Key, v.me.ID, answers)
+		request, err := catalogapi.Order(v.services, service, chosen.Key, v.person.ID, answers)
 		if err != nil {
 			return err
 		}
-		return v.open(request)
+		return v.createTicket(request)
 	}
 	var questions []question
 	for _, q := range chosen.Questions {
-		questions = append(questions, question{q, "answer-" + q.Key, answers[q.Key], wrongs[stands.Wrong[q.Key]], slices.Contains(stands.Asked, q.Key)})
+		questions = append(questions, question{q, "answer-" + q.Key, answers[q.Key], validationMessages[checked.Wrong[q.Key]], slices.Contains(checked.Asked, q.Key)})
 	}
-	return v.show("order", chosen.Label, map[string]any{"Description": chosen.Description, "Questions": questions, "Stands": stands})
+	return v.render("order", chosen.Label, map[string]any{"Description": chosen.Description, "Questions": questions, "Stands": checked})
 }

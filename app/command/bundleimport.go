@@ -16,11 +16,12 @@ import (
 	"holdfast/sync/bundle"
 )
 
-// bundleEnding is that of bundles which got their name by themselves.
-const bundleEnding = ".bundle"
+// bundleExtension is the extension of bundle files that Holdfast names itself.
+const bundleExtension = ".bundle"
 
-// partFiles gives the files that the arguments stand for: a name that is no file stands for its parts, a folder for the bundles that got their names there.
-func partFiles(args []string) ([]string, error) {
+// expandPartFiles resolves the arguments to files. A name that does not exist stands for its numbered parts, and a folder for the
+// automatically named bundles in it.
+func expandPartFiles(args []string) ([]string, error) {
 	var files []string
 	for _, arg := range args {
 		info, err := os.Stat(arg)
@@ -29,14 +30,14 @@ func partFiles(args []string) ([]string, error) {
 			continue
 		}
 		if err == nil {
-			inside, err := filepath.Glob(filepath.Join(globbed(arg), "*"+bundleEnding+"*"))
+			inside, err := filepath.Glob(filepath.Join(escapeGlob(arg), "*"+bundleExtension+"*"))
 			if err != nil || len(inside) == 0 {
 				return nil, fault.Newf(fault.NotFound, "command.bundle", "No bundle is in the folder %s. Name the file itself if it is called otherwise.", arg)
 			}
 			files = append(files, inside...)
 			continue
 		}
-		parts, err := filepath.Glob(globbed(arg) + ".[0-9]*[0-9][0-9]")
+		parts, err := filepath.Glob(escapeGlob(arg) + ".[0-9]*[0-9][0-9]")
 		if err != nil || len(parts) == 0 {
 			return nil, fault.Newf(fault.NotFound, "command.bundle", "There is no file %s, and there are no parts %s.001 and so on.", arg, arg)
 		}
@@ -45,57 +46,58 @@ func partFiles(args []string) ([]string, error) {
 	return files, nil
 }
 
-// globbed takes the special meaning from the characters of a path.
-func globbed(path string) string {
+// escapeGlob escapes the wildcard characters in a path.
+func escapeGlob(path string) string {
 	if os.PathSeparator == '\\' {
-		return path // there is no way to write them there
+		return path // Windows patterns have no escape character
 	}
 	return strings.NewReplacer(`\`, `\\`, "*", `\*`, "?", `\?`, "[", `\[`).Replace(path)
 }
 
-func (e *environment) readBundles(ctx context.Context, to *client, args []string, look bool) error {
-	files, err := partFiles(args)
+// readBundles uploads bundle files and imports them, or only describes them if inspect is true.
+func (e *environment) readBundles(ctx context.Context, to *client, args []string, inspect bool) error {
+	files, err := expandPartFiles(args)
 	if err != nil {
 		return err
 	}
-	wish := api.BundleReading{Look: look}
+	request := api.BundleReading{Look: inspect}
 	for _, file := range files {
-		id, err := handIn(ctx, to, file)
+		id, err := uploadBundleFile(ctx, to, file)
 		if err != nil {
 			return err
 		}
-		wish.Files = append(wish.Files, id)
+		request.Files = append(request.Files, id)
 	}
 	var j api.BundleJob
-	if err := to.call(ctx, http.MethodPost, "/bundles/read", wish, &j); err != nil {
+	if err := to.call(ctx, http.MethodPost, "/bundles/read", request, &j); err != nil {
 		return err
 	}
-	if j, err = e.followBundle(ctx, to, j.ID); err != nil {
+	if j, err = e.waitForBundleJob(ctx, to, j.ID); err != nil {
 		return err
 	}
-	if err := e.print(j.Read, func(w io.Writer) { printRead(w, j.Read, look) }); err != nil {
+	if err := e.print(j.Read, func(w io.Writer) { printReadResult(w, j.Read, inspect) }); err != nil {
 		return err
 	}
-	return failureOf(j.Read, look)
+	return firstReadError(j.Read, inspect)
 }
 
-// failureOf gives the first thing that went wrong: the rest has been read all the same.
-func failureOf(read *api.BundleRead, look bool) error {
+// firstReadError returns the first problem in the result. The other files were read regardless.
+func firstReadError(read *api.BundleRead, inspect bool) error {
 	for _, file := range read.Files {
 		if file.Trouble != nil {
 			return fault.New(fault.Code(file.Trouble.Code), "command.bundle", file.Name+": "+file.Trouble.Sentence)
 		}
 	}
 	for i := range read.Bundles {
-		if trouble := read.Bundles[i].Trouble; trouble != nil && !look {
+		if trouble := read.Bundles[i].Trouble; trouble != nil && !inspect {
 			return fault.New(fault.Code(trouble.Code), "command.bundle", trouble.Sentence)
 		}
 	}
 	return nil
 }
 
-// handIn sends a file piece by piece.
-func handIn(ctx context.Context, to *client, path string) (string, error) {
+// uploadBundleFile uploads a file in chunks and returns its id.
+func uploadBundleFile(ctx context.Context, to *client, path string) (string, error) {
 	file, err := os.Open(path)
 	if err != nil {
 		return "", fault.Wrap(err, fault.NotFound, "command.bundle", "The file "+path+" cannot be read.")
@@ -127,8 +129,8 @@ func handIn(ctx context.Context, to *client, path string) (string, error) {
 	}
 }
 
-// outside is what a device that belongs to no organisation can tell of a part.
-type outside struct {
+// partHeader is the unencrypted information in a part, which a device outside the organisation can read too.
+type partHeader struct {
 	Name    string       `json:"name"`
 	Bundle  string       `json:"bundle,omitempty"`
 	Number  int          `json:"number,omitempty"`
@@ -140,16 +142,16 @@ type outside struct {
 	Trouble *api.Trouble `json:"trouble,omitempty"`
 }
 
-// lookFromOutside tells what the parts say in the clear.
-func (e *environment) lookFromOutside(ctx context.Context, args []string) error {
-	files, err := partFiles(args)
+// inspectHeaders prints the unencrypted header of each part. It needs no data folder.
+func (e *environment) inspectHeaders(ctx context.Context, args []string) error {
+	files, err := expandPartFiles(args)
 	if err != nil {
 		return err
 	}
-	views := []outside{}
+	views := []partHeader{}
 	var failure error
 	for _, path := range files {
-		view, err := fromOutside(ctx, path)
+		view, err := readPartHeader(ctx, path)
 		views = append(views, view)
 		failure = errors.Join(failure, err)
 	}
@@ -173,8 +175,8 @@ func (e *environment) lookFromOutside(ctx context.Context, args []string) error 
 	return errors.Join(failure, printing)
 }
 
-func fromOutside(ctx context.Context, path string) (outside, error) {
-	view := outside{Name: filepath.Base(path)}
+func readPartHeader(ctx context.Context, path string) (partHeader, error) {
+	view := partHeader{Name: filepath.Base(path)}
 	file, err := os.Open(path)
 	if err != nil {
 		return view, fault.Wrap(err, fault.NotFound, "command.bundle", "The file "+path+" cannot be read.")
@@ -192,7 +194,7 @@ func fromOutside(ctx context.Context, path string) (outside, error) {
 
 const timeFormat = "2006-01-02 15:04:05Z07:00"
 
-func printWritten(w io.Writer, written *api.BundleWritten, paths []string) {
+func printExportResult(w io.Writer, written *api.BundleWritten, paths []string) {
 	size := int64(0)
 	for _, part := range written.Parts {
 		size += part
@@ -201,22 +203,22 @@ func printWritten(w io.Writer, written *api.BundleWritten, paths []string) {
 	if len(paths) > 1 {
 		where = fmt.Sprintf("%s to %s", paths[0], filepath.Base(paths[len(paths)-1]))
 	}
-	fmt.Fprintf(w, "Wrote %s (%s, %.1f MB).\n", where, counted(len(paths), "part", "parts"), float64(size)/1e6)
+	fmt.Fprintf(w, "Wrote %s (%s, %.1f MB).\n", where, pluralise(len(paths), "part", "parts"), float64(size)/1e6)
 	printSpaces(w, written.Spaces, written.Files)
 	if written.FilesAbsent > 0 {
-		fmt.Fprintf(w, "%s not on this device and not in it.\n", counted(written.FilesAbsent, "attached file is", "attached files are"))
+		fmt.Fprintf(w, "%s not on this device and not in it.\n", pluralise(written.FilesAbsent, "attached file is", "attached files are"))
 	}
-	fmt.Fprintf(w, "%s can read it; nobody else can.\n", counted(written.Readers, "other device", "other devices"))
+	fmt.Fprintf(w, "%s can read it; nobody else can.\n", pluralise(written.Readers, "other device", "other devices"))
 }
 
 func printSpaces(w io.Writer, spaces []api.BundleSpace, files int) {
 	for _, s := range spaces {
-		fmt.Fprintf(w, "  %-12s %s", s.Space, counted(s.Waiting, "change that waits", "changes that wait"))
+		fmt.Fprintf(w, "  %-12s %s", s.Space, pluralise(s.Waiting, "change that waits", "changes that wait"))
 		switch {
 		case s.Whole:
 			fmt.Fprintf(w, ", all that is agreed (up to %s)", s.To)
 		case s.Agreed > 0:
-			fmt.Fprintf(w, ", %s (%s to %s)", counted(s.Agreed, "agreed change", "agreed changes"), s.From, s.To)
+			fmt.Fprintf(w, ", %s (%s to %s)", pluralise(s.Agreed, "agreed change", "agreed changes"), s.From, s.To)
 		}
 		fmt.Fprintf(w, ", generation %s\n", s.Generation)
 		if s.Incomplete {
@@ -224,19 +226,20 @@ func printSpaces(w io.Writer, spaces []api.BundleSpace, files int) {
 		}
 	}
 	if files > 0 {
-		fmt.Fprintf(w, "  %s\n", counted(files, "attached file", "attached files"))
+		fmt.Fprintf(w, "  %s\n", pluralise(files, "attached file", "attached files"))
 	}
 }
 
-func counted(n int, one, many string) string {
+// pluralise formats a count with the singular or plural noun.
+func pluralise(n int, one, many string) string {
 	if n == 1 {
 		return "1 " + one
 	}
 	return fmt.Sprintf("%d %s", n, many)
 }
 
-// whose says by whom a bundle is, as far as that is known.
-func whose(info *api.BundleInfo) string {
+// describeOrigin says who made a bundle, as far as that is known, and when.
+func describeOrigin(info *api.BundleInfo) string {
 	text := info.Device.Name
 	if text == "" {
 		text = "device " + info.Device.ID
@@ -247,7 +250,7 @@ func whose(info *api.BundleInfo) string {
 	return fmt.Sprintf("%s, made %s", text, info.Made.Local().Format("2006-01-02 15:04 MST"))
 }
 
-func printRead(w io.Writer, read *api.BundleRead, look bool) {
+func printReadResult(w io.Writer, read *api.BundleRead, inspect bool) {
 	for _, file := range read.Files {
 		if file.Trouble != nil {
 			fmt.Fprintf(w, "%s was refused: %s\n", file.Name, file.Trouble.Sentence)
@@ -255,28 +258,28 @@ func printRead(w io.Writer, read *api.BundleRead, look bool) {
 	}
 	for i := range read.Bundles {
 		info := &read.Bundles[i]
-		fmt.Fprintf(w, "Bundle from %s, %s.\n", whose(info), counted(info.Parts, "part", "parts"))
-		if look {
-			printLook(w, info)
+		fmt.Fprintf(w, "Bundle from %s, %s.\n", describeOrigin(info), pluralise(info.Parts, "part", "parts"))
+		if inspect {
+			printInspection(w, info)
 			continue
 		}
-		printTaken(w, info)
+		printImported(w, info)
 	}
 }
 
-func printLook(w io.Writer, info *api.BundleInfo) {
+func printInspection(w io.Writer, info *api.BundleInfo) {
 	if info.Trouble != nil {
 		fmt.Fprintln(w, info.Trouble.Sentence)
 	} else {
 		printSpaces(w, info.Spaces, info.Files)
 	}
 	if info.Closed > 0 {
-		fmt.Fprintf(w, "  %s for others\n", counted(info.Closed, "section is", "sections are"))
+		fmt.Fprintf(w, "  %s for others\n", pluralise(info.Closed, "section is", "sections are"))
 	}
-	printMissing(w, info)
+	printMissingParts(w, info)
 }
 
-func printMissing(w io.Writer, info *api.BundleInfo) {
+func printMissingParts(w io.Writer, info *api.BundleInfo) {
 	if len(info.Missing) > 0 {
 		fmt.Fprintf(w, "Missing: %s %s.", map[bool]string{true: "part", false: "parts"}[len(info.Missing) == 1], bundle.Numbers(info.Missing))
 		if waits := slices.Clone(info.Here); len(waits) > 0 {
@@ -286,18 +289,18 @@ func printMissing(w io.Writer, info *api.BundleInfo) {
 	}
 }
 
-func printTaken(w io.Writer, info *api.BundleInfo) {
-	if !info.Changed && len(info.Missing) == 0 && info.Trouble == nil && !leftAny(info) {
+func printImported(w io.Writer, info *api.BundleInfo) {
+	if !info.Changed && len(info.Missing) == 0 && info.Trouble == nil && !hasSkippedEdits(info) {
 		fmt.Fprintln(w, "Everything in it was here already. Nothing was changed.")
 	}
 	for i := range info.Taken {
 		t := &info.Taken[i]
-		fmt.Fprintf(w, "  %-12s %s", t.Space, counted(t.New, "new change that waits", "new changes that wait"))
+		fmt.Fprintf(w, "  %-12s %s", t.Space, pluralise(t.New, "new change that waits", "new changes that wait"))
 		if t.Whole {
 			fmt.Fprint(w, ", all that is agreed")
 		}
 		if t.AgreedNew > 0 {
-			fmt.Fprintf(w, ", %s", counted(t.AgreedNew, "new agreed change", "new agreed changes"))
+			fmt.Fprintf(w, ", %s", pluralise(t.AgreedNew, "new agreed change", "new agreed changes"))
 		}
 		if t.Aside > 0 {
 			fmt.Fprintf(w, ", %d set aside for a person", t.Aside)
@@ -311,11 +314,11 @@ func printTaken(w io.Writer, info *api.BundleInfo) {
 		}
 	}
 	if info.NewFiles > 0 {
-		fmt.Fprintf(w, "  %s\n", counted(info.NewFiles, "attached file", "attached files"))
+		fmt.Fprintf(w, "  %s\n", pluralise(info.NewFiles, "attached file", "attached files"))
 	}
-	printMissing(w, info)
+	printMissingParts(w, info)
 }
 
-func leftAny(info *api.BundleInfo) bool {
+func hasSkippedEdits(info *api.BundleInfo) bool {
 	return slices.ContainsFunc(info.Taken, func(t api.BundleTaken) bool { return t.Left+t.AgreedLeft > 0 })
 }

@@ -21,9 +21,9 @@ func (e *environment) mergeCommand() *cobra.Command {
 		Example: "  holdfast merge INC-LYO-00042 INC-LYO-00043 --into INC-LYO-00040\n  holdfast merge INC-LYO-00042 --undo",
 		RunE: func(c *cobra.Command, args []string) error {
 			if undo == (into != "") {
-				return misuse{errors.New("say with --into in which ticket they go on, or --undo")}
+				return usageError{errors.New("say with --into in which ticket they go on, or --undo")}
 			}
-			return e.using(c.Context(), func(to *client) error { return e.merge(c.Context(), to, args, into) })
+			return e.withClient(c.Context(), func(to *client) error { return e.merge(c.Context(), to, args, into) })
 		},
 	}
 	c.Flags().StringVar(&into, "into", "", "the ticket in which they go on")
@@ -31,20 +31,21 @@ func (e *environment) mergeCommand() *cobra.Command {
 	return c
 }
 
-// merge makes all of it one step; without into the tickets stand alone again. Where one does not fit, nothing is changed.
+// merge merges tickets into another in one operation, or separates them if into is "". A dry run comes first, so nothing changes if any
+// ticket is refused.
 func (e *environment) merge(ctx context.Context, to *client, words []string, into string) error {
-	var value any // nothing: separated
+	var value any // nil separates them
 	shown := words[0]
 	if into != "" {
-		stays, err := recordCalled(ctx, to, into, "")
+		target, err := findRecord(ctx, to, into, "")
 		if err != nil {
 			return err
 		}
-		value, shown = stays.ID, stays.ID
+		value, shown = target.ID, target.ID
 	}
 	ids := make([]string, len(words))
 	for i, word := range words {
-		found, err := recordCalled(ctx, to, word, "")
+		found, err := findRecord(ctx, to, word, "")
 		if err != nil {
 			return err
 		}
@@ -52,14 +53,14 @@ func (e *environment) merge(ctx context.Context, to *client, words []string, int
 			shown = found.ID
 		}
 	}
-	wish := map[string]any{
+	request := map[string]any{
 		"records": ids, "action": map[bool]string{true: "merge", false: "unmerge"}[into != ""], "dry": true,
 		"changes": []map[string]any{{"op": "set", "field": ticket.FieldMergedInto, "value": value}},
 	}
 	for _, dry := range []bool{true, false} {
-		wish["dry"] = dry
+		request["dry"] = dry
 		var done api.ManyChanged
-		if err := to.call(ctx, http.MethodPost, "/records/changes", wish, &done); err != nil {
+		if err := to.call(ctx, http.MethodPost, "/records/changes", request, &done); err != nil {
 			return err
 		}
 		if done.Refused > 0 {
@@ -68,5 +69,5 @@ func (e *environment) merge(ctx context.Context, to *client, words []string, int
 		}
 	}
 	to.records = ids
-	return e.printAgreed(ctx, to, shown)
+	return e.printWhenCommitted(ctx, to, shown)
 }

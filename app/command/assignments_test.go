@@ -10,7 +10,7 @@ import (
 	"holdfast/backend/engine/workflow"
 )
 
-// A command that changes something has to take the record that is meant, or none.
+// A command that edits a record must find the intended one, or none.
 func TestARecordIsTakenByTheNumberThatPeopleSay(t *testing.T) {
 	hit := func(id, kind, number, title string, formerly ...string) api.SearchHit {
 		return api.SearchHit{ID: id, Kind: kind, Number: &number, Title: title, Formerly: formerly}
@@ -26,7 +26,7 @@ func TestARecordIsTakenByTheNumberThatPeopleSay(t *testing.T) {
 		"57": "own", "00057": "own", "INC-57": "own", "KB57": "article", "inc0000057": "former", "10003": "later", "INC10003": "later", "99 balloons": "text", "99": "",
 	} {
 		got := ""
-		for _, found := range surest(hits, word) {
+		for _, found := range bestMatches(hits, word) {
 			got += found.ID
 		}
 		if got != want {
@@ -47,7 +47,7 @@ func TestAnUnknownFieldIsNamedWithTheNearest(t *testing.T) {
 		"colour=red":      `no field called "colour". There are: title, channel, resolution_text.`,
 		"title":           `"title" sets nothing. Write it as field=value`,
 	} {
-		if _, err := assignmentOf(kind, typed); err == nil || !strings.Contains(fault.SentenceOf(err), want) {
+		if _, err := parseAssignment(kind, typed); err == nil || !strings.Contains(fault.SentenceOf(err), want) {
 			t.Errorf("%s is refused with %v, want %q", typed, err, want)
 		}
 	}
@@ -65,39 +65,39 @@ func TestARefusedStepSaysHowToGoOn(t *testing.T) {
 		},
 	}
 	step := func(to string) api.ChangeWish { return api.ChangeWish{Op: "transition", Field: "status", To: to} }
-	if want, err := "From New no way leads to approved. The steps that there are: in_progress (Start work).", noWay(found, step("approved")); fault.SentenceOf(
+	if want, err := "From New no way leads to approved. The steps that there are: in_progress (Start work).", unreachableStateError(found, step("approved")); fault.SentenceOf(
 		err,
 	) != want {
 		t.Errorf("it says %v, want %q", err, want)
 	}
-	missing := withFields(fault.New(workflow.FieldMissing, "", "It needs more."), found, []api.ChangeWish{step("in_progress")})
+	missing := withTransitionFieldsHint(fault.New(workflow.FieldMissing, "", "It needs more."), found, []api.ChangeWish{step("in_progress")})
 	if want := "resolution_code=solved|explained"; !strings.Contains(fault.SentenceOf(missing), want) {
 		t.Errorf("it asks for %q, want %q", fault.SentenceOf(missing), want)
 	}
 }
 
-// What a record is called is its title for some kinds and its name for others; nobody has to know which.
+// Some kinds have a title and others a name. Users should not need to know which.
 func TestTitleAndNameAreUnderstoodForEveryKind(t *testing.T) {
 	for title, label := range map[string]string{"title": "Title", "name": "Name"} {
 		kind := &api.KindDetail{}
 		kind.Title, kind.Fields = title, []api.FieldMeta{{Name: "class", Label: "Class"}, {Name: title, Label: label}}
 		for _, word := range []string{"title", "name", "Name", "Title"} {
-			if a, err := assignmentOf(kind, word+"=x"); err != nil || a.field.Name != title {
+			if a, err := parseAssignment(kind, word+"=x"); err != nil || a.field.Name != title {
 				t.Errorf("%s= sets %q, %v, want %s", word, a.field.Name, err, title)
 			}
-			if columns, err := columnsOf(kind, []string{word}); err != nil || columns[0].name != title {
+			if columns, err := selectColumns(kind, []string{word}); err != nil || columns[0].name != title {
 				t.Errorf("--columns %s gives %v, %v, want %s", word, columns, err, title)
 			}
 		}
 	}
 }
 
-// The API takes the fields of an organisation by the key that their file gives them, and so do commands.
+// Like the API, commands accept a custom field by its key in the configuration file.
 func TestAnOwnFieldIsUnderstoodByItsKey(t *testing.T) {
 	kind := &api.KindDetail{}
 	kind.Fields = []api.FieldMeta{{Name: "title"}, {Name: "own_vendor_case", Label: "Case at the vendor"}}
 	for _, word := range []string{"vendor_case", "own_vendor_case", "Case at the vendor"} {
-		if a, err := assignmentOf(kind, word+"=C-77"); err != nil || a.field.Name != "own_vendor_case" {
+		if a, err := parseAssignment(kind, word+"=C-77"); err != nil || a.field.Name != "own_vendor_case" {
 			t.Errorf("%s= sets %q, %v", word, a.field.Name, err)
 		}
 	}
@@ -110,7 +110,7 @@ func TestALinkSaysWhatTheOtherRecordIs(t *testing.T) {
 		"is caused by: PRB-LYO-7":   {"caused_by", "PRB-LYO-7"},
 		"VPN: closes after an hour": {"", "VPN: closes after an hour"},
 	} {
-		if as, word := meaningIn(typed); as != want[0] || word != want[1] {
+		if as, word := splitLinkType(typed); as != want[0] || word != want[1] {
 			t.Errorf("%q is read as %q %q, want %q", typed, as, word, want)
 		}
 	}
@@ -118,7 +118,7 @@ func TestALinkSaysWhatTheOtherRecordIs(t *testing.T) {
 	for kind, want := range map[string]string{"incident": "caused_by", "asset": "relates_to"} {
 		typed := &api.KindDetail{}
 		typed.Name = kind
-		if got := usually(typed, ofProblem); got != want {
+		if got := defaultLinkType(typed, ofProblem); got != want {
 			t.Errorf("a problem mostly is %q to an %s, want %q", got, kind, want)
 		}
 	}
@@ -127,7 +127,7 @@ func TestALinkSaysWhatTheOtherRecordIs(t *testing.T) {
 func TestPartsOfAValueAreWritten(t *testing.T) {
 	opened := time.Date(2025, 4, 23, 9, 5, 0, 0, time.UTC).UTC().Format(time.RFC3339)
 	value := map[string]any{"system": "glpi", "number": "3421", "made_sla": true, "steps": float64(12_000_000), "opened": opened}
-	if got, want := inWords(value, time.UTC), "made sla yes, number 3421, opened 2025-04-23 09:05, steps 12000000, system glpi"; got != want {
+	if got, want := formatValue(value, time.UTC), "made sla yes, number 3421, opened 2025-04-23 09:05, steps 12000000, system glpi"; got != want {
 		t.Errorf("it reads %q, want %q", got, want)
 	}
 }
@@ -135,7 +135,7 @@ func TestPartsOfAValueAreWritten(t *testing.T) {
 func TestADayIsWrittenWithoutATime(t *testing.T) {
 	day, moment := time.Date(2025, 4, 23, 0, 0, 0, 0, time.UTC), time.Date(2025, 4, 23, 9, 5, 0, 0, time.UTC)
 	for want, at := range map[string]time.Time{"2025-04-23": day, "2025-04-23 09:05": moment} {
-		if got := dateOrMinute(at.Format(time.RFC3339), time.UTC); got != want {
+		if got := formatDateOrMinute(at.Format(time.RFC3339), time.UTC); got != want {
 			t.Errorf("it reads %q, want %q", got, want)
 		}
 	}
@@ -149,7 +149,7 @@ func TestARefusedNewRecordSaysWhatCanBeTyped(t *testing.T) {
 		{Name: "channel", Choices: []api.Choice{{Key: "phone"}, {Key: "email"}}},
 		{Name: "own_floor", Required: true, ShownWhen: []api.ShownWhen{{Field: "category", Values: []string{"hardware"}}}},
 	}
-	err := withAsked(fault.New(workflow.FieldMissing, "", "It needs more."), kind, map[string]any{"caller_name": "Mia"})
+	err := withRequiredFieldsHint(fault.New(workflow.FieldMissing, "", "It needs more."), kind, map[string]any{"caller_name": "Mia"})
 	if want := "It needs more. Add to the command: title=… channel=phone|email"; fault.SentenceOf(err) != want {
 		t.Errorf("it says %q, want %q", fault.SentenceOf(err), want)
 	}

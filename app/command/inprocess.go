@@ -6,13 +6,13 @@ import (
 	"sync"
 )
 
-// direct is a way to a handler of this process, as http.Transport is one to another's.
-type direct struct{ handler http.Handler }
+// inProcessTransport is an http.RoundTripper that calls a handler in this process.
+type inProcessTransport struct{ handler http.Handler }
 
-// RoundTrip runs the handler on a goroutine of its own that ends with the request; its answer streams.
-func (d direct) RoundTrip(r *http.Request) (*http.Response, error) {
+// RoundTrip runs the handler in its own goroutine, which ends with the request, and streams the response.
+func (d inProcessTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	reader, writer := io.Pipe()
-	w := &directWriter{head: http.Header{}, body: writer, began: make(chan struct{})}
+	w := &pipeResponseWriter{head: http.Header{}, body: writer, began: make(chan struct{})}
 	if r.Body == nil {
 		r = r.Clone(r.Context())
 		r.Body = http.NoBody
@@ -21,7 +21,7 @@ func (d direct) RoundTrip(r *http.Request) (*http.Response, error) {
 		defer func() {
 			w.WriteHeader(http.StatusOK)
 			if recover() != nil {
-				// The reader gets the error; net/http's server ends the connection in the same case.
+				// The reader gets an error, as it would when net/http's server closes the connection after a panic.
 				_ = writer.CloseWithError(io.ErrUnexpectedEOF)
 				return
 			}
@@ -41,7 +41,7 @@ func (d direct) RoundTrip(r *http.Request) (*http.Response, error) {
 	}, nil
 }
 
-type directWriter struct {
+type pipeResponseWriter struct {
 	head, sent http.Header
 	status     int
 	body       *io.PipeWriter
@@ -49,19 +49,19 @@ type directWriter struct {
 	began      chan struct{}
 }
 
-func (w *directWriter) Header() http.Header { return w.head }
+func (w *pipeResponseWriter) Header() http.Header { return w.head }
 
-func (w *directWriter) WriteHeader(status int) {
+func (w *pipeResponseWriter) WriteHeader(status int) {
 	w.once.Do(func() {
 		w.status, w.sent = status, w.head.Clone()
 		close(w.began)
 	})
 }
 
-func (w *directWriter) Write(part []byte) (int, error) {
+func (w *pipeResponseWriter) Write(part []byte) (int, error) {
 	w.WriteHeader(http.StatusOK)
 	return w.body.Write(part)
 }
 
-// Flush does nothing: what is written is read at once.
-func (w *directWriter) Flush() { w.WriteHeader(http.StatusOK) }
+// Flush only sends the header, because the pipe has no buffer.
+func (w *pipeResponseWriter) Flush() { w.WriteHeader(http.StatusOK) }

@@ -12,11 +12,11 @@ import (
 func TestAGermanComputerTellsInGermanWhatKeepsTheWindowFromOpening(t *testing.T) {
 	for code, want := range map[fault.Code]string{vault.PassphraseWrong: "Die Passphrase", desktop.NoWindow: "Auf diesem Computer fehlt", "new": "Something new."} {
 		err := fault.New(code, "test", "Something new.")
-		if told := obstacle(err, "", "de"); !strings.HasPrefix(told, want) {
-			t.Errorf("%s is told as %q, want %q", code, told, want)
+		if message := startupErrorMessage(err, "", "de"); !strings.HasPrefix(message, want) {
+			t.Errorf("%s is told as %q, want %q", code, message, want)
 		}
-		if told := obstacle(err, "", "en"); told != "Something new." {
-			t.Errorf("in English %s is told as %q", code, told)
+		if message := startupErrorMessage(err, "", "en"); message != "Something new." {
+			t.Errorf("in English %s is told as %q", code, message)
 		}
 	}
 }

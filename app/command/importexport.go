@@ -20,7 +20,7 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// chunkBytes is how much of a file travels in one call.
+// chunkBytes is how much of a file is uploaded in one request.
 const chunkBytes = 256 << 10
 
 type importFlags struct {
@@ -35,7 +35,7 @@ func (e *environment) importCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use: "import FILE", Short: "Import records of any kind from a table, an incident log or a whole export", Args: oneArg("a file"),
 		RunE: func(c *cobra.Command, args []string) error {
-			return e.using(c.Context(), func(to *client) error { return e.importFile(c.Context(), to, args[0], flags) })
+			return e.withClient(c.Context(), func(to *client) error { return e.importFile(c.Context(), to, args[0], flags) })
 		},
 	}
 	c.Flags().
@@ -50,7 +50,7 @@ func (e *environment) importCommand() *cobra.Command {
 }
 
 func (e *environment) importFile(ctx context.Context, to *client, path string, flags importFlags) error {
-	words, err := wordsIn(flags.words)
+	words, err := parseWordFlags(flags.words)
 	if err != nil {
 		return err
 	}
@@ -62,9 +62,9 @@ func (e *environment) importFile(ctx context.Context, to *client, path string, f
 		}
 		mapping = string(raw)
 	}
-	line := e.progress()
+	line := e.newProgress()
 	defer line.clear()
-	x, err := upload(ctx, to, path, flags, line)
+	x, err := uploadImport(ctx, to, path, flags, line)
 	if err != nil {
 		return err
 	}
@@ -73,10 +73,10 @@ func (e *environment) importFile(ctx context.Context, to *client, path string, f
 	}, nil); err != nil {
 		return err
 	}
-	if x, err = follow(ctx, to, x.ID, "planned", line); err != nil {
-		return withKind(err, x.Table)
+	if x, err = waitForImport(ctx, to, x.ID, "planned", line); err != nil {
+		return withTitleHint(err, x.Table)
 	}
-	if question := openQuestion(x.Table); flags.dryRun || question != nil {
+	if question := unansweredQuestionError(x.Table); flags.dryRun || question != nil {
 		err := e.print(x, func(w io.Writer) {
 			printProposal(w, x.Table)
 			if question == nil {
@@ -86,30 +86,30 @@ func (e *environment) importFile(ctx context.Context, to *client, path string, f
 		if err != nil {
 			return err
 		}
-		return errors.Join(question, failedLines(x.Plan))
+		return errors.Join(question, failedLinesError(x.Plan))
 	}
 	if err := to.call(ctx, http.MethodPost, "/imports/"+x.ID+"/run", nil, nil); err != nil {
 		return err
 	}
-	if x, err = follow(ctx, to, x.ID, "done", line); err != nil {
+	if x, err = waitForImport(ctx, to, x.ID, "done", line); err != nil {
 		return err
 	}
-	if err := e.settled(ctx, to); err != nil {
+	if err := e.awaitCommit(ctx, to); err != nil {
 		return err
 	}
-	if err := e.print(x, func(w io.Writer) { printPlan(w, "Created", x.Result); printLeftOut(w, x.Table) }); err != nil {
+	if err := e.print(x, func(w io.Writer) { printPlan(w, "Created", x.Result); printUnmappedColumns(w, x.Table) }); err != nil {
 		return err
 	}
-	return failedLines(x.Result)
+	return failedLinesError(x.Result)
 }
 
-// wordsIn takes typed words apart: field:word=key.
-func wordsIn(typed map[string]string) (map[string]map[string]string, error) {
+// parseWordFlags parses the --word flags, which have the form field:word=key, into a map by field and word.
+func parseWordFlags(typed map[string]string) (map[string]map[string]string, error) {
 	words := map[string]map[string]string{}
-	for said, key := range typed {
-		field, word, found := strings.Cut(said, ":")
+	for fieldAndWord, key := range typed {
+		field, word, found := strings.Cut(fieldAndWord, ":")
 		if !found {
-			return nil, misuse{fmt.Errorf("--word takes field:word=key, such as status:parked=on_hold, and not %s=%s", said, key)}
+			return nil, usageError{fmt.Errorf("--word takes field:word=key, such as status:parked=on_hold, and not %s=%s", fieldAndWord, key)}
 		}
 		if words[field] == nil {
 			words[field] = map[string]string{}
@@ -119,8 +119,8 @@ func wordsIn(typed map[string]string) (map[string]map[string]string, error) {
 	return words, nil
 }
 
-// withKind names the flags that help where no column of a table says what its lines are called.
-func withKind(err error, table *api.ImportTable) error {
+// withTitleHint adds the helpful flags to the error that no column holds the records' titles.
+func withTitleHint(err error, table *api.ImportTable) error {
 	if table == nil || len(table.Columns) == 0 || !strings.HasPrefix(fault.SentenceOf(err), "No column holds") {
 		return err
 	}
@@ -128,8 +128,8 @@ func withKind(err error, table *api.ImportTable) error {
 	return fault.New(fault.CodeOf(err), "command.import", fault.SentenceOf(err)+help)
 }
 
-// failedLines has a script notice that not everything came in.
-func failedLines(plan *api.ImportPlan) error {
+// failedLinesError returns an error if any lines could not be imported, so that scripts notice.
+func failedLinesError(plan *api.ImportPlan) error {
 	if plan == nil || plan.Failed == 0 {
 		return nil
 	}
@@ -141,15 +141,15 @@ func failedLines(plan *api.ImportPlan) error {
 	)
 }
 
-func upload(ctx context.Context, to *client, path string, flags importFlags, line *progress) (api.Import, error) {
+func uploadImport(ctx context.Context, to *client, path string, flags importFlags, line *progress) (api.Import, error) {
 	var x api.Import
 	file, info, err := openImport(path)
 	if err != nil {
 		return x, err
 	}
 	defer file.Close()
-	wish := api.ImportWish{As: flags.as, Kind: flags.kind, Name: filepath.Base(path), Size: info.Size()}
-	if err := to.call(ctx, http.MethodPost, "/imports", wish, &x); err != nil {
+	request := api.ImportWish{As: flags.as, Kind: flags.kind, Name: filepath.Base(path), Size: info.Size()}
+	if err := to.call(ctx, http.MethodPost, "/imports", request, &x); err != nil {
 		return x, err
 	}
 	chunk := make([]byte, chunkBytes)
@@ -164,19 +164,19 @@ func upload(ctx context.Context, to *client, path string, flags importFlags, lin
 		if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
 			return x, nil
 		}
-		line.show(time.Now(), "Reading %s: %d of %d MB", wish.Name, (int64(number)*chunkBytes)>>20, info.Size()>>20)
+		line.show(time.Now(), "Reading %s: %d of %d MB", request.Name, (int64(number)*chunkBytes)>>20, info.Size()>>20)
 		if err != nil {
 			return x, err
 		}
 	}
 }
 
-// pollTime is how often progress is asked for.
-const pollTime = 100 * time.Millisecond
+// pollInterval is how often a job's progress is requested.
+const pollInterval = 100 * time.Millisecond
 
-// follow waits until the import reaches a state, and says how far it is.
-func follow(ctx context.Context, to *client, id, state string, line *progress) (api.Import, error) {
-	ticker := time.NewTicker(pollTime)
+// waitForImport polls an import, showing its progress, until it reaches a state.
+func waitForImport(ctx context.Context, to *client, id, state string, line *progress) (api.Import, error) {
+	ticker := time.NewTicker(pollInterval)
 	defer ticker.Stop()
 	defer line.clear()
 	for {
@@ -192,7 +192,7 @@ func follow(ctx context.Context, to *client, id, state string, line *progress) (
 		case "cancelled":
 			return x, fault.New(fault.Unavailable, "command.import", "The import was cancelled. What was imported so far stays; running it again completes it.")
 		}
-		line.show(time.Now(), "%s", howFar(&x))
+		line.show(time.Now(), "%s", describeProgress(&x))
 		select {
 		case <-ctx.Done():
 			return x, ctx.Err()
@@ -201,8 +201,9 @@ func follow(ctx context.Context, to *client, id, state string, line *progress) (
 	}
 }
 
-// howFar says what an import is at. A table is read once before its rows are checked, and nobody knows how many there are until then.
-func howFar(x *api.Import) string {
+// describeProgress describes how far an import is. A table is read once before its rows are checked, and their total is unknown until
+// then.
+func describeProgress(x *api.Import) string {
 	doing := "Importing"
 	if x.State == "planning" {
 		doing = "Checking"
@@ -260,7 +261,7 @@ func printPlan(w io.Writer, did string, plan *api.ImportPlan) {
 	}
 }
 
-// printMatches counts the names that stand for who and what is here, and shows those that are written otherwise.
+// printMatches counts the names that match existing records exactly, and lists those that are spelled differently.
 func printMatches(w io.Writer, matches []api.ImportMatch) {
 	same := map[string]int{}
 	for _, match := range matches {
@@ -280,8 +281,8 @@ func (e *environment) exportCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use: "export FILE", Short: "Write all records and attached files as JSON Lines; - is standard output", Args: oneArg("a file"),
 		RunE: func(c *cobra.Command, args []string) error {
-			return e.using(c.Context(), func(to *client) error {
-				return e.saveTo(c.Context(), to, fmt.Sprintf("/exports?files=%t", files), args[0])
+			return e.withClient(c.Context(), func(to *client) error {
+				return e.saveResponse(c.Context(), to, fmt.Sprintf("/exports?files=%t", files), args[0])
 			})
 		},
 	}
@@ -289,8 +290,8 @@ func (e *environment) exportCommand() *cobra.Command {
 	return c
 }
 
-// saveTo writes the file that an operation answers with to path; "-" is standard output.
-func (e *environment) saveTo(ctx context.Context, to *client, operation, path string) (err error) {
+// saveResponse writes the response of a POST operation to path, or to standard output for "-".
+func (e *environment) saveResponse(ctx context.Context, to *client, operation, path string) (err error) {
 	const op = "command.saveTo"
 	response, err := to.send(ctx, http.MethodPost, operation, nil)
 	if err != nil {
@@ -303,7 +304,7 @@ func (e *environment) saveTo(ctx context.Context, to *client, operation, path st
 		if err != nil {
 			return fault.Wrap(err, fault.ReadOnly, op, "The file "+path+" cannot be written.")
 		}
-		defer closing(file.Close, &err)
+		defer closeInto(file.Close, &err)
 		out = file
 	}
 	if _, err := io.Copy(out, response.Body); err != nil {

@@ -1,0 +1,39 @@
+package command
+
+import (
+	"context"
+	"net/url"
+	"regexp"
+	"strings"
+)
+
+// recordLink matches links such as holdfast://INC-LYO-00042. Browsers may add a slash and change the case. Any web page can send such a
+// link, so it only ever shows a record.
+var recordLink = regexp.MustCompile(`(?i)^holdfast:(?://)?([a-z0-9~-]{1,64})/?$`)
+
+// parseLaunchArgument interprets the argument that the system passes when a link or file is opened. It returns the screen to show, and
+// the path if the argument is a bundle. The screen is "" for anything else.
+func parseLaunchArgument(argument string) (screen, bundle string) {
+	if found := recordLink.FindStringSubmatch(argument); found != nil {
+		return "/open/" + strings.ToUpper(found[1]), ""
+	}
+	if address, err := url.Parse(argument); err == nil && address.Scheme == "file" {
+		argument = address.Path
+	}
+	if strings.HasSuffix(argument, bundleExtension) && !strings.HasPrefix(strings.ToLower(argument), "holdfast:") {
+		return "/sync", argument
+	}
+	return "", ""
+}
+
+// openWindowWith opens the window on the linked record, or imports a bundle and then opens it.
+func (e *environment) openWindowWith(ctx context.Context, options WindowWish, argument string) error {
+	screen, bundle := parseLaunchArgument(argument)
+	if bundle != "" {
+		if err := e.withClient(ctx, func(to *client) error { return e.readBundles(ctx, to, []string{bundle}, false) }); err != nil {
+			e.showStartupError(err, "", options)
+		}
+	}
+	options.Screen = screen
+	return e.openWindow(ctx, options)
+}

@@ -1,0 +1,107 @@
+package command
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+	"strings"
+
+	"holdfast/app/api"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/link"
+	"holdfast/backend/engine/record"
+)
+
+// linkEdit is a link to add or remove, from an argument such as links+=INC-LYO-00042, links+=explained_in:KB-00003 or links-=42.
+type linkEdit struct {
+	linkType string // the link type, seen from the record that is edited
+	to       string // the id of the other record
+	remove   bool
+}
+
+// extractLinkEdits separates the link arguments from the others, which it returns unchanged. id is the edited record's, or "" for a new
+// one. Invalid links are reported before anything is changed.
+func extractLinkEdits(ctx context.Context, to *client, kind *api.KindDetail, id string, typed []string) (links []linkEdit, rest []string, err error) {
+	for _, one := range typed {
+		a, err := parseAssignment(kind, one)
+		if err != nil {
+			return nil, nil, err
+		}
+		if a.field.Type != string(record.TypeLink) {
+			rest = append(rest, one)
+			continue
+		}
+		edits, err := resolveLinkEdits(ctx, to, kind, id, &a)
+		if err != nil {
+			return nil, nil, err
+		}
+		links = append(links, edits...)
+	}
+	return links, rest, nil
+}
+
+// resolveLinkEdits resolves one link argument. A removal without a link type removes all links between the two records.
+func resolveLinkEdits(ctx context.Context, to *client, kind *api.KindDetail, id string, a *assignment) ([]linkEdit, error) {
+	as, word := splitLinkType(a.value)
+	other, err := resolveRecordID(ctx, to, word, "")
+	if err != nil {
+		return nil, err
+	}
+	var theirs api.LinkList
+	if err := to.call(ctx, http.MethodGet, "/records/"+other+"/links", nil, &theirs); err != nil {
+		return nil, err
+	}
+	if a.sign != '-' {
+		return []linkEdit{{linkType: cmp.Or(as, defaultLinkType(kind, theirs.Meanings)), to: other}}, nil
+	}
+	var removals []linkEdit
+	for _, l := range theirs.Links {
+		if seen := inverseLinkType(l.As); l.Record.ID == id && (as == "" || as == seen) {
+			removals = append(removals, linkEdit{linkType: seen, to: other, remove: true})
+		}
+	}
+	if len(removals) == 0 {
+		return nil, fault.Newf(fault.NotFound, "command.link", "It has no such link with %s.", word)
+	}
+	return removals, nil
+}
+
+// splitLinkType splits a link argument into the key of the link type, which is "" if it has none, and the other record's name.
+func splitLinkType(typed string) (as, word string) {
+	before, after, separated := strings.Cut(typed, ":")
+	for _, meaning := range link.Meanings() {
+		if separated && (strings.EqualFold(before, meaning.Key) || strings.EqualFold(before, meaning.Label)) {
+			return meaning.Key, strings.TrimSpace(after)
+		}
+	}
+	return "", typed
+}
+
+// defaultLinkType returns the usual link type from a record of a kind to the record that offers these meanings.
+func defaultLinkType(kind *api.KindDetail, meanings []api.LinkMeaning) string {
+	for _, meaning := range meanings {
+		if slices.Contains(meaning.UsualWith, kind.Name) {
+			return inverseLinkType(meaning.As)
+		}
+	}
+	return link.RelatesTo
+}
+
+func inverseLinkType(as string) string {
+	meaning, _ := link.Of(as)
+	return meaning.Inverse
+}
+
+func applyLinkEdits(ctx context.Context, to *client, id string, links []linkEdit) error {
+	for _, l := range links {
+		path := "/records/" + id + "/links"
+		if l.remove {
+			path += "/remove"
+		}
+		if err := to.call(ctx, http.MethodPost, path, map[string]string{"as": l.linkType, "to": l.to}, nil); err != nil {
+			return err
+		}
+	}
+	return nil
+}

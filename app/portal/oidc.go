@@ -1,0 +1,130 @@
+package portal
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/coreos/go-oidc/v3/oidc"
+	"golang.org/x/oauth2"
+
+	"holdfast/app/remote"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/identity"
+	"holdfast/backend/format/mail"
+	"holdfast/backend/itsm/integration/connection"
+)
+
+// clockSkewMax is how far the node's clock may be ahead of the identity provider's.
+const clockSkewMax = 2 * time.Minute
+
+// discoverProvider fetches the OIDC provider's configuration. It runs at each sign-in and at no other time, so that the node starts and
+// sessions continue while the provider is down.
+func (v *visit) discoverProvider() (context.Context, *oidc.Provider, *oauth2.Config, error) {
+	trust, err := remote.Trusting(v.settings.Text(connection.FieldCertificate))
+	if err != nil {
+		return nil, nil, nil, err
+	}
+	secret, err := v.node.Secret(v.settings)
+	if err != nil && !fault.Is(err, fault.NotFound) { // a public client has no secret
+		return nil, nil, nil, err
+	}
+	ctx := trust.Context(v.r.Context())
+	provider, err := oidc.NewProvider(ctx, v.settings.Text(connection.FieldIssuer))
+	if err != nil {
+		return nil, nil, nil, err
+	}
+	return ctx, provider, &oauth2.Config{
+		ClientID: v.settings.Text(connection.FieldClient), ClientSecret: secret, Endpoint: provider.Endpoint(), RedirectURL: v.baseURL() + "sign-in/callback",
+		Scopes: []string{oidc.ScopeOpenID, "email", "profile"},
+	}, nil
+}
+
+func (v *visit) showProviderError(err error) error {
+	v.node.Log.Warn("single sign-on at the portal fails", "error", err)
+	if _, late := errors.AsType[*oidc.TokenExpiredError](err); late {
+		return v.rejectSignIn("The clock of this server seems to be wrong. Tell the service desk.")
+	}
+	return v.rejectSignIn("Single sign-on did not work. Try again, or take another way.")
+}
+
+func (v *visit) redirectToProvider() error {
+	_, _, client, err := v.discoverProvider()
+	if err != nil {
+		return v.showProviderError(err)
+	}
+	state, nonce, verifier := rand.Text(), rand.Text(), oauth2.GenerateVerifier()
+	v.setSignedCookie(providerCookie, state+" "+nonce+" "+verifier, linkLifetime)
+	http.Redirect(v.w, v.r, client.AuthCodeURL(state, oidc.Nonce(nonce), oauth2.S256ChallengeOption(verifier)), http.StatusSeeOther)
+	return nil
+}
+
+// claims is what the identity provider says about a user.
+type claims struct {
+	Name     string `json:"name"`
+	Email    string `json:"email"`
+	Login    string `json:"preferred_username"`
+	Verified any    `json:"email_verified"` // some providers send a string
+	account  string
+}
+
+// exchangeCode checks the callback's state, exchanges the authorisation code and returns the verified claims. If the ID token has no
+// address, it asks the UserInfo endpoint.
+func (v *visit) exchangeCode() (user claims, err error) {
+	begun := strings.Fields(v.signedCookie(providerCookie))
+	v.setSignedCookie(providerCookie, "", 0)
+	if len(begun) != 3 || begun[0] != v.FormValue("state") || v.FormValue("code") == "" {
+		return user, errors.New("it was refused, or not begun in this browser at the portal's address")
+	}
+	ctx, provider, client, err := v.discoverProvider()
+	if err != nil {
+		return user, err
+	}
+	token, err := client.Exchange(ctx, v.FormValue("code"), oauth2.VerifierOption(begun[2]))
+	if err != nil {
+		return user, err
+	}
+	raw, _ := token.Extra("id_token").(string)
+	identity, err := provider.Verifier(&oidc.Config{ClientID: client.ClientID, Now: func() time.Time { return v.services.Now().Add(-clockSkewMax) }}).Verify(ctx, raw)
+	if err != nil || identity.Nonce != begun[1] {
+		return user, cmp.Or(err, errors.New("the token is that of another sign-in"))
+	}
+	user.account = identity.Issuer + " " + identity.Subject
+	if err := identity.Claims(&user); err != nil || user.Email != "" {
+		return user, err
+	}
+	user.Verified = nil
+	if more, failed := provider.UserInfo(ctx, oauth2.StaticTokenSource(token)); failed == nil && more.Subject == identity.Subject {
+		err = more.Claims(&user)
+	}
+	return user, err
+}
+
+// providerCallback completes an OIDC sign-in. People are identified by their account. The first time they are matched by address, which
+// they confirm through a mailed link unless the provider has verified it.
+func (v *visit) providerCallback() error {
+	user, err := v.exchangeCode()
+	if err != nil {
+		return v.showProviderError(err)
+	}
+	book, err := v.node.Book()
+	address := cmp.Or(mail.Addresses(cmp.Or(user.Email, user.Login))...).Email
+	stranger := book.At(address) == nil && !v.isOwnDomain(address) // a provider may have accounts for anybody in the world
+	switch {
+	case err != nil:
+		return err
+	case book[user.account] != nil, !stranger && user.Email != "" && fmt.Sprint(user.Verified) == "true":
+		return v.startSession(mail.Address{Name: user.Name, Email: address}, identity.FieldSignInID, user.account)
+	case stranger || v.mailbox() == nil:
+		return v.rejectSignIn(unknownVisitor)
+	case !v.allowSignInAttempt(address):
+		return v.signInPage()
+	}
+	v.setSignedCookie(claimCookie, address+" "+user.account, linkLifetime)
+	return v.sendLink(address)
+}

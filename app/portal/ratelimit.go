@@ -1,0 +1,83 @@
+package portal
+
+import (
+	"crypto/rand"
+	"crypto/sha256"
+	"maps"
+	"net"
+	"strings"
+	"sync"
+	"time"
+)
+
+// linkLifetime is how long a sign-in link is valid. It is also the window in which attempts are counted.
+const linkLifetime = 15 * time.Minute
+
+const (
+	attemptsPerNameMax = 5
+	attemptsPerIPMax   = 300 // a whole office may share one IP address
+	trackedKeysMax     = 100_000
+)
+
+// rateLimiter prevents password guessing, and flooding somebody's mailbox with links.
+type rateLimiter struct {
+	mu     sync.Mutex
+	since  time.Time
+	counts map[[sha256.Size]byte]int
+}
+
+// allow counts an attempt for a key and reports whether it is within the limit. It refuses everything once too many keys are tracked.
+func (t *rateLimiter) allow(key string, limit int, now time.Time) bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if now.Sub(t.since).Abs() > linkLifetime {
+		t.since, t.counts = now, map[[sha256.Size]byte]int{}
+	}
+	short := sha256.Sum256([]byte(key))
+	if t.counts[short] >= limit || len(t.counts) >= trackedKeysMax {
+		return false
+	}
+	t.counts[short]++
+	return true
+}
+
+// allowSignInAttempt applies the limits per IP address and per user name. It sets the error message if one is exceeded.
+func (v *visit) allowSignInAttempt(name string) bool {
+	computer, _, _ := net.SplitHostPort(v.r.RemoteAddr)
+	now := v.services.Now()
+	if !v.portal.limiter.allow(computer, attemptsPerIPMax, now) || !v.portal.limiter.allow("name "+strings.ToLower(name), attemptsPerNameMax, now) {
+		v.ErrorMessage = "That was tried too often. Wait a quarter of an hour."
+	}
+	return v.ErrorMessage == ""
+}
+
+// signInLinks holds the links that were mailed and not used yet. Restarting the node invalidates them.
+type signInLinks struct {
+	mu   sync.Mutex
+	open map[string]signInLink
+}
+
+type signInLink struct {
+	address string
+	until   time.Time
+}
+
+func (l *signInLinks) issue(address string, now time.Time) (token string) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.open == nil {
+		l.open = map[string]signInLink{}
+	}
+	maps.DeleteFunc(l.open, func(_ string, one signInLink) bool { return now.After(one.until) })
+	token = rand.Text()
+	l.open[token] = signInLink{address, now.Add(linkLifetime)}
+	return token
+}
+
+// redeem consumes a token, and returns its address and whether it was still valid.
+func (l *signInLinks) redeem(token string, now time.Time) (address string, valid bool) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	defer delete(l.open, token)
+	return l.open[token].address, now.Before(l.open[token].until)
+}

@@ -1,0 +1,141 @@
+package portal
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"mime/multipart"
+	"strconv"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"github.com/google/uuid"
+
+	"holdfast/backend/core/fault"
+	"holdfast/backend/desk"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/trait"
+	"holdfast/backend/format/markdown"
+	"holdfast/backend/itsm/ticket"
+	ticketservice "holdfast/backend/itsm/ticket/service"
+)
+
+const (
+	// commitWait is how long a visitor waits for a ticket number. If the Raft cluster is unreachable, they get a provisional one.
+	commitWait    = 2 * time.Second
+	filesMax      = 20
+	messagesMax   = 60 // per visitor within linkLifetime
+	titleRunesMax = 200
+)
+
+// save writes edits and waits briefly for them to be committed. It returns err at once if that is not nil.
+func (v *visit) save(drafts []record.Draft, err error) error {
+	if err != nil {
+		return err
+	}
+	ids, err := v.node.Write(v.r.Context(), drafts...)
+	ctx, cancel := context.WithTimeout(v.r.Context(), commitWait)
+	defer cancel()
+	_ = v.node.Await(ctx, ids) // the edits are on disk either way
+	return err
+}
+
+// readMessage builds a message from the form and stores its files. The id is derived from everything submitted, so a double click sends
+// once, while going back and writing something else sends that too.
+func (v *visit) readMessage() (*ticketservice.Message, error) {
+	m := &ticketservice.Message{ID: uuid.NewSHA1(v.person.ID, []byte(v.IdempotencyKey()+v.r.URL.Path+v.r.Form.Encode())), Action: desk.ActionPortal, From: v.person.ID, Text: v.FormValue("text")}
+	files := cmp.Or(v.r.MultipartForm, &multipart.Form{}).File["files"]
+	if len(files) > filesMax {
+		return nil, fault.New(fault.Invalid, "portal", "Go back and send at most 20 files at once.")
+	}
+	if !v.portal.limiter.allow(v.person.ID.String(), messagesMax, v.services.Now()) {
+		return nil, fault.New(fault.Invalid, "portal", "That was tried too often. Wait a quarter of an hour.")
+	}
+	for _, sent := range files {
+		content, err := sent.Open()
+		if err != nil {
+			return nil, err
+		}
+		file, err := v.node.StoreFile(v.r.Context(), sent.Filename, sent.Header.Get("Content-Type"), content)
+		if err := errors.Join(err, content.Close()); err != nil {
+			return nil, err
+		}
+		m.Files = append(m.Files, file)
+	}
+	return m, nil
+}
+
+func (v *visit) incidentPage() error { return v.render("report", v.Translate("Report a problem"), nil) }
+
+func (v *visit) submitIncident() error {
+	title := strings.Join(strings.Fields(v.FormValue("title")), " ")
+	if title == "" || utf8.RuneCountInString(title) > titleRunesMax {
+		v.ErrorMessage = "Say in one line what does not work."
+		return v.incidentPage()
+	}
+	return v.createTicket(desk.Creation{Kind: ticket.Incident, Fields: map[string]record.Value{
+		trait.FieldTitle: record.Text(title), trait.FieldDescription: record.Text(markdown.Escape(v.FormValue("text"))), ticket.FieldLocation: record.Text(v.FormValue("place")),
+		trait.FieldCaller: record.Ref(v.person.ID), ticket.FieldChannel: record.Text("self_service"),
+	}})
+}
+
+// createTicket creates a ticket, unless this submission has done so already, and redirects to it.
+func (v *visit) createTicket(c desk.Creation) error {
+	m, err := v.readMessage()
+	if err != nil {
+		return err
+	}
+	if c.Site = v.site(); v.records.One(m.ID) == nil {
+		draft, err := ticketservice.OpeningEdit(v.services.Desk, c, m)
+		if err := v.save([]record.Draft{draft}, err); err != nil {
+			return err
+		}
+	}
+	return v.redirect("records/" + m.ID.String() + "?sent=1")
+}
+
+// submitReply adds a reply to a ticket. It is accepted even if the ticket was closed while the visitor was typing.
+func (v *visit) submitReply() error {
+	state := v.requestedRecord()
+	if state == nil || !v.follows(state) {
+		return errPageNotFound
+	}
+	if current := ticketservice.CurrentTicket(v.records, state); v.follows(current) { // it may have been merged while the page was open
+		state = current
+	}
+	if v.FormValue("text") == "" {
+		v.ErrorMessage = "Write something first."
+		return v.recordPage()
+	}
+	m, err := v.readMessage()
+	if err != nil {
+		return err
+	}
+	m.Text, m.Audience = markdown.Escape(m.Text), ticketservice.MergeAudience(v.records, state, v.followsDirectly)
+	if err := v.save(ticketservice.MessageEdits(v.services.Desk, state, m), nil); err != nil {
+		return err
+	}
+	return v.redirect("records/" + state.ID.String() + "?sent=1")
+}
+
+func (v *visit) submitRating() error {
+	state := v.requestedRecord()
+	if state == nil || state.Ref(trait.FieldCaller) != v.person.ID {
+		return errPageNotFound
+	}
+	m, err := v.readMessage()
+	if err != nil {
+		return err
+	}
+	rating := &ticket.Rating{Text: m.Text}
+	rating.Mark, _ = strconv.ParseInt(v.FormValue("mark"), 10, 64) // the desk refuses an invalid rating
+	if recommend, err := strconv.ParseInt(v.FormValue("recommend"), 10, 64); err == nil {
+		rating.Recommend = &recommend
+	}
+	draft, err := ticketservice.RatingEdit(v.services.Desk, state, rating, m)
+	if err := v.save([]record.Draft{draft}, err); err != nil {
+		return err
+	}
+	return v.redirect("records/" + state.ID.String() + "?sent=1")
+}
