@@ -1,8 +1,8 @@
-// Holds the API's description against OpenAPI 3.1: node test/description.mjs FILE
+// Validates the API description against OpenAPI 3.1: node test/description.mjs FILE
 import { readFile } from 'node:fs/promises';
 import { createConfig, lintFromString } from '@redocly/openapi-core';
 
-// /tickets/form beside /tickets/{id} is allowed: the specification matches the plain path first.
+// /tickets/form may coexist with /tickets/{id}, because the specification matches literal paths first.
 const rules = {
   struct: 'error',
   'no-identical-paths': 'error',

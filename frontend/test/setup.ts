@@ -8,7 +8,7 @@ import { undoStack } from '@/state/undo';
 
 configure({ asyncUtilTimeout: 8000 });
 
-// The files of tests share their modules, and with them these stores.
+// Test files share modules, so these stores must be reset.
 afterEach(() => {
   cleanup();
   localStorage.clear();
@@ -18,7 +18,7 @@ afterEach(() => {
   undoStack.set([]);
 });
 
-// What jsdom lacks and Mantine asks for.
+// Stubs for the browser APIs that Mantine needs and jsdom lacks.
 Object.defineProperty(window, 'matchMedia', {
   configurable: true,
   writable: true,
@@ -39,10 +39,10 @@ Object.defineProperty(document, 'fonts', {
   value: { addEventListener: vi.fn(), removeEventListener: vi.fn() },
 });
 
-class SizeObserver implements ResizeObserver {
+class ResizeObserverStub implements ResizeObserver {
   observe(): void {}
   unobserve(): void {}
   disconnect(): void {}
 }
-globalThis.ResizeObserver = SizeObserver;
+globalThis.ResizeObserver = ResizeObserverStub;
 Element.prototype.scrollIntoView = () => {};

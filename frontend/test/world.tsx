@@ -24,34 +24,42 @@ export interface Asked {
   body: unknown;
 }
 
-/** What stands for the program: answers by "METHOD /path", a Response for anything but success. Everything asked is kept. */
-export function program(answers: Record<string, unknown>): Asked[] {
-  const asked: Asked[] = [];
+/**
+ * Mocks the API with responses keyed by "METHOD /path". A value is sent as JSON, a function is called, and a Response is used as it is, for
+ * errors. Returns the list in which requests are recorded.
+ */
+export function program(responses: Record<string, unknown>): Asked[] {
+  const requests: Asked[] = [];
   vi.stubGlobal('fetch', (address: string, options: RequestInit) => {
     const path = new URL(address, 'http://localhost').pathname.replace('/api/v1', '');
     const method = options.method ?? 'GET';
     const key = `${method} ${path}`;
-    // What is typed is kept beside whatever a test is about.
-    if (['PUT /drafts', 'POST /opened'].includes(key) && !(key in answers)) return Promise.resolve(new Response('{}'));
-    // That a page was left is said a moment later, when the next test may have begun.
-    if (path.endsWith('/presence') && !(key in answers)) return Promise.resolve(new Response('{"people": []}'));
-    const one: Asked = { method, path, body: typeof options.body === 'string' ? JSON.parse(options.body) : undefined };
-    asked.push(one);
-    if (!(key in answers)) return Promise.resolve(problem(404, 'not_found', `No answer for ${key}.`));
-    const found = answers[key];
-    const value: unknown = typeof found === 'function' ? (found as (asked: Asked) => unknown)(one) : found;
+    // Drafts and recently opened records are saved in the background of any test.
+    if (['PUT /drafts', 'POST /opened'].includes(key) && !(key in responses))
+      return Promise.resolve(new Response('{}'));
+    // Leaving a page is reported after a delay, when the next test may have started.
+    if (path.endsWith('/presence') && !(key in responses)) return Promise.resolve(new Response('{"people": []}'));
+    const request: Asked = {
+      method,
+      path,
+      body: typeof options.body === 'string' ? JSON.parse(options.body) : undefined,
+    };
+    requests.push(request);
+    if (!(key in responses)) return Promise.resolve(problem(404, 'not_found', `No answer for ${key}.`));
+    const found = responses[key];
+    const value: unknown = typeof found === 'function' ? (found as (asked: Asked) => unknown)(request) : found;
     return Promise.resolve(value instanceof Response ? value : new Response(JSON.stringify(value)));
   });
-  return asked;
+  return requests;
 }
 
 export function problem(status: number, code: string, detail: string): Response {
   return new Response(JSON.stringify({ title: 'Problem', status, code, detail }), { status });
 }
 
-/** Shows something as the program would, at an address. Resolves once the router stands. */
+/** Renders a component inside the app's providers and a router. Resolves once the router has loaded. */
 export async function show(
-  what: ReactNode,
+  ui: ReactNode,
   options: { language?: Language; at?: string; client?: QueryClient } = {},
 ): Promise<RenderResult & { client: QueryClient; address: () => string }> {
   const client = options.client ?? newQueryClient();
@@ -60,13 +68,13 @@ export async function show(
     queries: { ...client.getDefaultOptions().queries, retry: false },
   });
   const root = createRootRoute();
-  const here = createRoute({ getParentRoute: () => root, path: '$', component: () => what });
+  const here = createRoute({ getParentRoute: () => root, path: '$', component: () => ui });
   const router = createRouter({
     routeTree: root.addChildren([here]),
     history: createMemoryHistory({ initialEntries: [options.at ?? '/here'] }),
   });
   await router.load();
-  const shown = render(
+  const rendered = render(
     <QueryClientProvider client={client}>
       <MantineProvider theme={theme} env="test">
         <LanguageContext value={options.language ?? 'en'}>
@@ -77,7 +85,7 @@ export async function show(
       </MantineProvider>
     </QueryClientProvider>,
   );
-  return { ...shown, client, address: () => router.state.location.pathname };
+  return { ...rendered, client, address: () => router.state.location.pathname };
 }
 
 export const ana = { id: 'p-ana', title: 'Ana Petrović', kind: 'person' };

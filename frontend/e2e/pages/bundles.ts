@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 
-/** Work that goes by hand, on the Sync screen. */
+/** The offline bundle section of the Sync screen. */
 export class Sticks {
   constructor(private readonly page: Page) {}
 
@@ -14,7 +14,7 @@ export class Sticks {
     return this.page.getByRole('region', { name: 'By hand' });
   }
 
-  /** Writes everything, for any device, and gives the file that the browser saved. `told` is what the dialog said of it. */
+  /** Writes a full bundle for any device. Returns the downloaded file and, as `told`, the dialog's text. */
   async write(folder: string): Promise<{ file: string; told: string }> {
     await this.page.getByRole('button', { name: 'Write to a stick…' }).click();
     const dialog = this.page.getByRole('dialog', { name: 'Write to a stick' });
@@ -29,7 +29,7 @@ export class Sticks {
     return { file, told };
   }
 
-  /** Reads files and gives the dialog with what came of it; it stays open. */
+  /** Reads bundle files and returns the dialog with the result, which stays open. */
   async read(...files: string[]): Promise<Locator> {
     await this.page.getByRole('button', { name: 'Read from a stick…' }).click();
     const dialog = this.page.getByRole('dialog', { name: 'Read from a stick' });

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 
-/** The configuration and its publication. */
+/** The configuration screen. */
 export class Configuration {
   readonly outcome: Locator;
 
@@ -23,7 +23,7 @@ export class Configuration {
     await this.text(path).waitFor();
   }
 
-  /** Saves what a form or somebody's typing made of the open file. */
+  /** Saves the open file to the draft. */
   async save(): Promise<void> {
     await this.page.getByRole('button', { name: 'Save to draft' }).click();
     await this.page.getByRole('button', { name: 'Undo my typing' }).waitFor({ state: 'hidden' });
@@ -33,7 +33,7 @@ export class Configuration {
     return this.page.getByRole('textbox', { name: `Text of ${path}` });
   }
 
-  /** Replaces the text of the open file by what change makes of it, and saves it to the draft. */
+  /** Replaces the open file's text with the result of `change` and saves it to the draft. */
   async edit(path: string, change: (text: string) => string): Promise<void> {
     const field = this.text(path);
     await field.fill(change(await field.inputValue()));
@@ -41,7 +41,7 @@ export class Configuration {
     await this.page.getByRole('button', { name: 'Undo my typing' }).waitFor({ state: 'hidden' });
   }
 
-  /** A problem that the draft has, as the button that leads to it. */
+  /** The button that jumps to a validation error in the draft. */
   problem(file: string, line: number): Locator {
     return this.page.getByRole('button', { name: `Go to ${file}, line ${String(line)}` });
   }

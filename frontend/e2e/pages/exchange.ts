@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 
-/** Import and export. */
+/** The import and export screen. */
 export class Exchange {
   readonly plan: Locator;
   readonly result: Locator;
@@ -10,7 +10,7 @@ export class Exchange {
     this.result = page.getByRole('region', { name: 'What happened' });
   }
 
-  /** Hands in a file and waits until it is checked. With a kind, the import is expected to ask for it. */
+  /** Chooses a file and waits for its preview. If `kind` is given, the import is expected to ask for it. */
   async check(file: string, kind?: string): Promise<void> {
     const chooser = this.page.waitForEvent('filechooser');
     await this.page.getByRole('button', { name: 'Choose a file…' }).click();
@@ -27,7 +27,7 @@ export class Exchange {
     await this.page.getByRole('button', { name: 'Import now' }).click();
   }
 
-  /** A line of what would happen or has happened. */
+  /** The value cells of a row in the preview or the result. */
   figure(where: Locator, name: string): Locator {
     return where
       .getByRole('row')

@@ -29,7 +29,7 @@ export class FirstRun {
     await form.waitFor({ state: 'hidden' });
   }
 
-  /** What is shown once: the key of the site, the code that opens an encrypted folder, and the way on once they are written down. */
+  /** The recovery key and recovery code, which are shown once, and the controls to confirm that they are written down. */
   get secrets() {
     const form = this.page.getByRole('form', { name: /^Write down/ });
     return {
@@ -40,7 +40,7 @@ export class FirstRun {
     };
   }
 
-  /** Says that all of it is written down. */
+  /** Confirms that the secrets are written down and opens the app. */
   async goOn(): Promise<void> {
     await this.secrets.written.check();
     await this.secrets.go.click();

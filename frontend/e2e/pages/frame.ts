@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 
-/** What stands round every screen. */
+/** The app shell around every screen. */
 export class Frame {
   readonly chip: Locator;
   readonly palette: Locator;
@@ -12,24 +12,24 @@ export class Frame {
     this.sidebar = page.getByRole('navigation', { name: 'Main navigation' });
   }
 
-  /** Goes to a place by the sidebar. */
+  /** Navigates with the sidebar. */
   async goTo(place: string): Promise<void> {
     await this.sidebar.getByRole('link', { name: place }).click();
     await this.page.getByRole('heading', { level: 1 }).waitFor();
   }
 
-  /** Opens the palette with its keys, and waits until it takes what is typed. */
+  /** Opens the palette with its shortcut and waits until its input has the focus. */
   async openPalette(): Promise<void> {
     await this.page.keyboard.press('Control+k');
     await expect(this.palette.getByRole('combobox')).toBeFocused();
   }
 
-  /** A message that passes by. */
+  /** The toast with the given text. */
   toast(text: string | RegExp): Locator {
     return this.page.getByRole('status').filter({ hasText: text });
   }
 
-  /** Flips the switch in the chip's short form. */
+  /** Sets the "Work offline" switch in the sync chip's popover. */
   async workOffline(offline: boolean): Promise<void> {
     await this.chip.click();
     const form = this.page.getByRole('group', { name: 'Sync', exact: true });

@@ -1,12 +1,12 @@
 import { expect, type Page } from '@playwright/test';
 
-/** The form of a new ticket, used by keyboard alone. */
+/** The new ticket form, operated by keyboard only. */
 export class NewTicket {
   constructor(private readonly page: Page) {}
 
-  /** Opens the form with its key, from anywhere. */
+  /** Opens the form with its global shortcut. */
   async open(): Promise<void> {
-    await this.page.getByRole('heading', { level: 1 }).first().waitFor(); // before that nobody listens to keys
+    await this.page.getByRole('heading', { level: 1 }).first().waitFor(); // shortcuts are not registered before this
     await this.page.keyboard.press('c');
     await expect(this.titled()).toBeFocused();
   }
@@ -19,7 +19,7 @@ export class NewTicket {
     return this.page.getByRole('combobox', { name: label });
   }
 
-  /** Tabs on to the field and takes the first thing that fits the words. */
+  /** Tabs to a picker, types the text and selects the first match. */
   async choose(label: string, words: string): Promise<void> {
     await this.tabTo(label);
     await this.page.keyboard.type(words);
@@ -27,7 +27,7 @@ export class NewTicket {
     await this.page.keyboard.press('Enter');
   }
 
-  /** Writes down a ticket with all that is required. */
+  /** Creates a ticket with all required fields. */
   async write(ticket: { title: string; caller: string; channel?: string }): Promise<void> {
     await this.open();
     await this.page.keyboard.type(ticket.title);

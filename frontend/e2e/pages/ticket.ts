@@ -8,7 +8,7 @@ export class TicketPage {
   readonly status: Locator;
 
   constructor(readonly page: Page) {
-    // Lists have numbers too; only a ticket's page copies its own.
+    // Lists show numbers too, but only a ticket's page has a button to copy one.
     this.number = page
       .getByRole('main')
       .filter({ has: page.getByRole('button', { name: 'Copy number' }) })
@@ -19,7 +19,7 @@ export class TicketPage {
     this.status = page.getByRole('button', { name: /^Change status: / });
   }
 
-  /** The marks of what is not yet agreed. */
+  /** The markers of edits that are not committed yet. */
   get pending(): Locator {
     return this.page.getByRole('main').getByRole('img', { name: 'Waiting to be shared' });
   }
@@ -41,7 +41,7 @@ export class TicketPage {
     await box.waitFor({ state: 'hidden' });
   }
 
-  /** Says something in the conversation, by the keys r and n. */
+  /** Adds a reply or note, using the shortcuts r and n. */
   async say(kind: 'reply' | 'note', text: string): Promise<void> {
     await this.page.keyboard.press(kind === 'reply' ? 'r' : 'n');
     const box = this.page.getByRole('textbox', {
@@ -53,7 +53,7 @@ export class TicketPage {
     await box.press('Escape');
   }
 
-  /** Takes a step of the life cycle, with what it asks for. */
+  /** Performs a workflow transition and fills in its form, if it has one. */
   async step(
     name: string,
     asked?: { text: string; words: string; choice?: [label: string, option: string] },
@@ -71,12 +71,12 @@ export class TicketPage {
     await form.waitFor({ state: 'hidden' });
   }
 
-  /** The card that shows both values of a field. */
+  /** The conflict card of a field. */
   conflict(field: string): Locator {
     return this.page.getByRole('group', { name: `Two people changed “${field}” without seeing each other` });
   }
 
-  /** The card of a change that could not be applied. */
+  /** The card of a parked edit. */
   get parked(): Locator {
     return this.page.getByRole('group', { name: / could not be applied$/ });
   }

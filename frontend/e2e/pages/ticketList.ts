@@ -12,7 +12,7 @@ export class TicketList {
     this.selected = this.grid.getByRole('row', { selected: true });
   }
 
-  /** Goes there by the keys g and t. */
+  /** Opens the list with the shortcut g t. */
   async open(): Promise<void> {
     await this.page.keyboard.press('g');
     await this.page.keyboard.press('t');
@@ -29,7 +29,7 @@ export class TicketList {
     await this.page.getByRole('heading', { level: 1, name: title }).waitFor();
   }
 
-  /** How many tickets the list has, as the grid says. */
+  /** Returns the number of tickets according to the grid's row count. */
   async count(): Promise<number> {
     return Number(await this.grid.getAttribute('aria-rowcount')) - 1;
   }
@@ -39,7 +39,7 @@ export class TicketList {
     await this.page.getByRole('menuitem', { name, exact: true }).click();
   }
 
-  /** Opens a filter and gives its choices. */
+  /** Opens a filter and returns its options. */
   async filter(name: string): Promise<Locator> {
     await this.page
       .getByRole('search', { name: 'Filter' })
@@ -50,7 +50,7 @@ export class TicketList {
     return choices;
   }
 
-  /** How many tickets a choice of a filter says it has. */
+  /** Returns the ticket count shown next to a filter option. */
   async facetCount(choices: Locator, label: string): Promise<number> {
     const line = choices.locator('> *').filter({ has: this.page.getByRole('checkbox', { name: label }) });
     return Number((await line.innerText()).replace(label, '').replaceAll(/\D/g, ''));

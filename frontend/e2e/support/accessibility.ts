@@ -3,45 +3,45 @@ import axe from 'axe-core';
 import { expect } from './world';
 
 const levels = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
-/** It takes the value that stands in a button for the label that stands beside it. */
-const mistaken = 'label-content-name-mismatch';
-/** The screen, and whatever opens above it: what stands round each screen is looked at once. */
-const changing = ['main', '[data-portal]'];
+/** This rule mistakes the value inside a button for the label next to it. */
+const falsePositiveRule = 'label-content-name-mismatch';
+/** The screen and its overlays. The frame around them only needs checking once. */
+const contentSelectors = ['main', '[data-portal]'];
 
 const settlingMs = 500;
 
-/** What on a page, or on all of it but its frame, violates WCAG 2 at the levels A and AA, a line each; in the dark only colours differ. */
+/** Returns one line for each WCAG 2 A or AA violation, on the whole page or without its frame. Dark mode is only checked for contrast. */
 export async function violations(page: Page, whole: boolean): Promise<string[]> {
-  if ((await look(page, whole)).length === 0) return [];
-  // A busy browser may have painted some of the colours of before: what is wrong still is a moment later.
+  if ((await scan(page, whole)).length === 0) return [];
+  // A busy browser may still have been painting the previous colours, so check again. Real violations persist.
   await page.waitForTimeout(settlingMs);
-  return look(page, whole);
+  return scan(page, whole);
 }
 
-async function look(page: Page, whole: boolean): Promise<string[]> {
-  await show(page, 'light');
-  // The page allows no scripts but its own, which holds for tags and not for what the browser is told to run.
+async function scan(page: Page, whole: boolean): Promise<string[]> {
+  await setColorScheme(page, 'light');
+  // The content security policy blocks script tags but not page.evaluate.
   if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(axe.source);
-  const parts = whole ? ['html'] : changing;
-  const found = await run(page, parts, {
+  const parts = whole ? ['html'] : contentSelectors;
+  const found = await runAxe(page, parts, {
     runOnly: { type: 'tag', values: levels },
-    rules: { [mistaken]: { enabled: false } },
+    rules: { [falsePositiveRule]: { enabled: false } },
   });
-  await show(page, 'dark');
+  await setColorScheme(page, 'dark');
   return [
     ...found,
-    ...(await run(page, parts, { runOnly: { type: 'rule', values: ['color-contrast'] } })).map(
+    ...(await runAxe(page, parts, { runOnly: { type: 'rule', values: ['color-contrast'] } })).map(
       (line) => `in the dark: ${line}`,
     ),
   ];
 }
 
-async function show(page: Page, colorScheme: 'light' | 'dark'): Promise<void> {
+async function setColorScheme(page: Page, colorScheme: 'light' | 'dark'): Promise<void> {
   await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
-  // The portal follows by its style sheet alone.
+  // The portal switches its colour scheme by CSS alone.
   if (!page.url().includes('/portal/'))
     await expect(page.locator('html')).toHaveAttribute('data-mantine-color-scheme', colorScheme);
-  // Colours pass over to each other from one frame to the next, also where nothing moves.
+  // Colours change over one frame even with reduced motion.
   await page.evaluate(
     () =>
       new Promise((done) => {
@@ -52,7 +52,7 @@ async function show(page: Page, colorScheme: 'light' | 'dark'): Promise<void> {
   );
 }
 
-function run(page: Page, parts: string[], options: axe.RunOptions): Promise<string[]> {
+function runAxe(page: Page, parts: string[], options: axe.RunOptions): Promise<string[]> {
   return page.evaluate(
     async ([include, wanted]) => {
       const { axe: engine } = globalThis as unknown as { axe: typeof axe };

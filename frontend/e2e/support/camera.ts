@@ -3,7 +3,7 @@ import { createRequire } from 'node:module';
 import type { Page } from '@playwright/test';
 import { prepareZXingModule, writeBarcode } from 'zxing-wasm/writer';
 
-/** Gives a window a camera that looks at a label, held askew. */
+/** Replaces the page's camera with a video of a tilted QR code. */
 export async function holdBeforeCamera(page: Page, code: string): Promise<void> {
   const encoder = await readFile(createRequire(import.meta.url).resolve('zxing-wasm/writer/zxing_writer.wasm'));
   prepareZXingModule({ overrides: { wasmBinary: new Uint8Array(encoder).buffer } });

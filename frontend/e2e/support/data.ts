@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 
-/** Real incidents with their steps; the file lies beside the project. */
+/** A log of real incidents and their events. The file is stored next to the repository. */
 export const incidentLog = {
   path: fileURLToPath(new URL('../../../../shared/data/incident_event_log.csv', import.meta.url)),
   incidents: 890,

@@ -1,28 +1,28 @@
 import { join } from 'node:path';
 import { command, Running } from './process';
 
-/** The code of the site that the journeys' clusters have. */
+/** The site code of the clusters in journeys. */
 export const siteCode = 'LYO';
 
-/** What a new site begins with. */
+/** The initial content of a new site. */
 export interface Beginning {
   starter?: boolean;
   sample?: boolean;
-  /** the sample organisation with its past of so many */
+  /** the number of past tickets in the sample organisation */
   tickets?: number;
   language?: 'en' | 'de';
 }
 
-/** One data folder and, while it runs, the Holdfast on it. */
+/** A data folder and the Holdfast process that runs on it. */
 export class Device {
   private process: Running | null = null;
 
   constructor(
     readonly name: string,
-    /** of its own; removed with the world */
+    /** the device's data folder, which is removed when the journey ends */
     readonly folder: string,
     private readonly args: string[],
-    /** the program that runs on it */
+    /** the path of the binary */
     private readonly program: string,
   ) {}
 
@@ -35,7 +35,7 @@ export class Device {
     );
   }
 
-  /** A node that begins a cluster; it listens where it did before when it is started again. */
+  /** Creates a node that bootstraps a cluster. It keeps its address across restarts. */
   static node(program: string, name: string, parent: string, address: string): Device {
     return new Device(
       name,
@@ -45,26 +45,26 @@ export class Device {
     );
   }
 
-  /** Variables are those of its environment that open an encrypted folder. */
+  /** Starts the process. `variables` are extra environment variables, such as those that unlock an encrypted folder. */
   async start(variables: Record<string, string> = {}): Promise<this> {
     this.process = await Running.start(this.program, [...this.args, '--data', this.folder], variables);
     return this;
   }
 
-  /** Ends it without a warning; nothing to do when it does not run. */
+  /** Kills the process if it is running. */
   async kill(): Promise<void> {
     const { process } = this;
     this.process = null;
     await process?.kill();
   }
 
-  /** The address with its token, as people open it first. */
+  /** The sign-in URL, including the token. */
   get address(): string {
     const { url, token } = this.ready;
     return `${url}/?token=${token}`;
   }
 
-  /** Opens its gateway from the next start on. */
+  /** Enables the gateway from the next start on. */
   openGateway(): Promise<void> {
     this.args.push('--gateway', '127.0.0.1:0');
     return Promise.resolve();
@@ -79,13 +79,13 @@ export class Device {
     return this.process.ready;
   }
 
-  /** A fresh invite for a desktop, as text. */
+  /** Creates an invite for a desktop and returns its text. */
   async invite(): Promise<string> {
     const out = await command(this.program, 'invite', '--data', this.folder, '--role', 'desktop', '--json');
     return (JSON.parse(out) as { text: string }).text;
   }
 
-  /** Joins with an invite, before the device is started. */
+  /** Joins a cluster with an invite. Call it before `start`. */
   async join(invite: string, person: string): Promise<this> {
     await command(
       this.program,
@@ -101,9 +101,9 @@ export class Device {
     return this;
   }
 
-  /** Starts a site of its own, before the device is started. */
+  /** Creates a new site on this device. Call it before `start`. */
   async found(person: string, pack: Beginning = {}): Promise<this> {
-    const wishes = Object.entries(pack).map(([flag, value]) => `--${flag}=${String(value)}`);
+    const flags = Object.entries(pack).map(([flag, value]) => `--${flag}=${String(value)}`);
     await command(
       this.program,
       'init',
@@ -116,17 +116,17 @@ export class Device {
       '--person',
       person,
       '--berlin-calendar',
-      ...wishes,
+      ...flags,
     );
     return this;
   }
 
-  /** Imports the log of a ServiceNow, whether the device runs or not. */
+  /** Imports a ServiceNow event log, whether or not the device is running. */
   async importLog(file: string): Promise<void> {
     await command(this.program, 'import', '--data', this.folder, '--as', 'servicenow-log', file);
   }
 
-  /** Makes an incident of whoever works here, with all that a new one needs. */
+  /** Creates an incident with the device's user as the requester and all required fields. */
   async incident(fields: Record<string, unknown>): Promise<{ id: string }> {
     const me = await this.call<{ person: { id: string } }>('GET', '/me');
     return this.call<{ id: string }>('POST', '/records/incident', {
@@ -134,16 +134,16 @@ export class Device {
     });
   }
 
-  /** Calls the API, for what a journey needs to be there before it begins. */
+  /** Calls the API, typically to set up a journey's data. */
   async call<T>(method: string, path: string, body?: unknown): Promise<T> {
     const { url, token } = this.ready;
-    const answer = await fetch(`${url}/api/v1${path}`, {
+    const response = await fetch(`${url}/api/v1${path}`, {
       method,
       headers: { Authorization: `Bearer ${token}`, 'Content-Type': 'application/json' },
       ...(body === undefined ? {} : { body: JSON.stringify(body) }),
     });
-    const text = await answer.text();
-    if (!answer.ok) throw new Error(`${method} ${path} on ${this.name}: ${String(answer.status)} ${text}`);
+    const text = await response.text();
+    if (!response.ok) throw new Error(`${method} ${path} on ${this.name}: ${String(response.status)} ${text}`);
     return (text === '' ? undefined : JSON.parse(text)) as T;
   }
 }

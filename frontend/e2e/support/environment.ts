@@ -1,35 +1,35 @@
-/** What a run needs from outside. */
+/** The settings that a test run reads from environment variables. */
 export interface Surroundings {
-  /** the program to drive */
+  /** the binary under test */
   binary: string;
-  /** the same one with a kind of records that is nothing but a definition */
+  /** the same binary built with an extra record kind that consists only of a definition */
   specimen: string;
-  /** the browser to drive it with */
+  /** the browser executable */
   chromium: string;
-  /** where pictures and traces of failures go */
+  /** the folder for screenshots and traces of failures */
   out: string;
 }
 
-const meanings: Record<string, string> = {
+const descriptions: Record<string, string> = {
   HOLDFAST_BINARY: 'the built program (go build -o … .)',
   HOLDFAST_SPECIMEN: 'the program built with one kind more (go build -tags specimen -o … .)',
   HOLDFAST_CHROMIUM: 'the browser, such as the output of: command -v chromium',
   HOLDFAST_OUT: 'a folder for pictures and traces',
 };
 
-function read(name: string): string {
+function requireVariable(name: string): string {
   const value = process.env[name];
   if (value === undefined || value === '')
-    throw new Error(`${name} is not set: ${meanings[name] ?? ''}. ./build/test.sh journeys sets it.`);
+    throw new Error(`${name} is not set: ${descriptions[name] ?? ''}. ./build/test.sh journeys sets it.`);
   return value;
 }
 
-/** Reads the environment; throws with the name of what is missing. */
+/** Reads the environment. Throws an error that names the first missing variable. */
 export function surroundings(): Surroundings {
   return {
-    binary: read('HOLDFAST_BINARY'),
-    specimen: read('HOLDFAST_SPECIMEN'),
-    chromium: read('HOLDFAST_CHROMIUM'),
-    out: read('HOLDFAST_OUT'),
+    binary: requireVariable('HOLDFAST_BINARY'),
+    specimen: requireVariable('HOLDFAST_SPECIMEN'),
+    chromium: requireVariable('HOLDFAST_CHROMIUM'),
+    out: requireVariable('HOLDFAST_OUT'),
   };
 }

@@ -8,20 +8,20 @@ import { surroundings } from './environment';
 
 const folder = join(surroundings().out, 'screens');
 const manual = fileURLToPath(new URL('../../../build/docs/manual/pictures', import.meta.url));
-const usual = { width: 1280, height: 800 };
-/** Sections ask for their records once the page is there, and do not say that they wait. */
+const standard = { width: 1280, height: 800 };
+/** Sections fetch their records after the page has loaded and do not mark themselves as busy. */
 const sectionsMs = 700;
 const wide = { width: 1920, height: 1080 };
 
-/** What a picture shows: how to get there, starting from any screen. */
+/** A screenshot, with the steps that reach it from any screen. */
 export interface Picture {
   name: string;
   show: (page: Page, go?: (page: Page, path: string) => Promise<void>) => Promise<void>;
-  /** taken in the larger size too */
+  /** also taken at the wide viewport size */
   alsoWide?: boolean;
 }
 
-/** Takes pictures, light and dark. Where this machine's folders stand in them, hide says so and another path is shown. */
+/** Takes screenshots in light and dark mode. The path `hide` is replaced by a neutral one wherever it appears. */
 export class Gallery {
   constructor(
     private readonly page: Page,
@@ -33,7 +33,7 @@ export class Gallery {
     for (const colorScheme of ['light', 'dark'] as const) {
       await this.page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
       for (const picture of pictures) {
-        for (const size of picture.alsoWide === true ? [usual, wide] : [usual]) {
+        for (const size of picture.alsoWide === true ? [standard, wide] : [standard]) {
           await this.page.setViewportSize(size);
           await this.keep(picture, join(folder, `${picture.name}-${colorScheme}${size === wide ? '-wide' : ''}.png`));
         }
@@ -41,7 +41,7 @@ export class Gallery {
     }
   }
 
-  /** Takes those that the manual of a language shows. */
+  /** Takes the screenshots for the manual in one language. */
   async illustrate(language: string, pictures: readonly Picture[]): Promise<void> {
     await this.page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
     for (const picture of pictures) await this.keep(picture, join(manual, `${picture.name}-${language}.png`));
@@ -69,7 +69,7 @@ export class Gallery {
 
 const colours = '128';
 
-/** Makes a picture small by giving it a palette, where ImageMagick is there to do so. */
+/** Reduces a PNG to a colour palette if ImageMagick is installed. */
 async function shrink(path: string): Promise<void> {
   try {
     await promisify(execFile)('convert', [path, '+dither', '-colors', colours, '-strip', `PNG8:${path}`]);

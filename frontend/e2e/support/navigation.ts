@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { follow } from './tour';
 import { expect } from './world';
 
-/** Waits until a screen has its name and all that it asked for. */
+/** Waits until a screen has its heading and nothing on it is loading. */
 export async function shown(page: Page): Promise<void> {
   await page.getByRole('heading', { level: 1 }).first().waitFor();
   await expect(page.locator('[aria-busy="true"]')).toHaveCount(0);
@@ -13,26 +13,26 @@ const linksIn = (page: Page, selector: string) =>
 
 const recordId = /[0-9a-f]{8}-[0-9a-f-]{27}/;
 
-/** Goes to every place of the sidebar, to every screen that these lead to, and to one record of each sort. Nobody has to list a new screen here. */
+/** Visits every sidebar entry, every screen that they link to, and one record of each kind. New screens are found automatically. */
 export async function* walk(page: Page): AsyncGenerator<string> {
   await shown(page);
-  const ahead = await linksIn(page, 'nav a[href^="/"]');
+  const queue = await linksIn(page, 'nav a[href^="/"]');
   const seen = new Set<string>();
-  for (const path of ahead) {
-    const sort = path.replace(/\?.*/, '').replace(recordId, 'ID');
-    if (seen.has(sort)) continue;
-    seen.add(sort);
+  for (const path of queue) {
+    const route = path.replace(/\?.*/, '').replace(recordId, 'ID');
+    if (seen.has(route)) continue;
+    seen.add(route);
     await follow(page, path);
     await page.evaluate(() => new Promise((painted) => requestAnimationFrame(() => setTimeout(painted))));
     await shown(page);
     await page.evaluate(() => document.querySelector<HTMLElement>(':focus')?.blur()); // a field may have opened its list
     const links = await linksIn(page, 'main a[href^="/"]');
-    ahead.push(...links.filter((link) => !link.startsWith('/api/') && !link.startsWith('/manual/')));
-    yield sort;
+    queue.push(...links.filter((link) => !link.startsWith('/api/') && !link.startsWith('/manual/')));
+    yield route;
   }
 }
 
-/** Gives the names of the controls that stand beyond the window's edge with no way to scroll to them. */
+/** Returns the names of controls that extend past the window's right edge and cannot be scrolled to. */
 export function outOfReach(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const name = (control: Element) => (control.getAttribute('aria-label') ?? control.textContent).slice(0, 40);

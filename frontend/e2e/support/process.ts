@@ -2,37 +2,37 @@ import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { promisify } from 'node:util';
 
-const startMs = 30_000;
-const commandMs = 120_000;
-const saidMax = 4_000;
+const startTimeoutMs = 30_000;
+const commandTimeoutMs = 120_000;
+const maxStderrLength = 4_000;
 
-/** Where a program that runs can be reached. */
+/** The addresses that a process prints once it is ready. */
 export interface Readiness {
   url: string;
   token: string;
   pid: number;
-  /** for other devices */
+  /** the address for other devices */
   address?: string;
-  /** for other programs, by purpose */
+  /** the gateway's addresses for other programs, by purpose */
   gateway?: Record<string, string>;
 }
 
-/** Runs a command of a program to its end and gives what it printed; throws with what it said when it fails. */
+/** Runs a command to completion and returns its standard output. Throws with its error output if it fails. */
 export async function command(program: string, ...args: string[]): Promise<string> {
   const { stdout } = await promisify(execFile)(program, args, {
-    timeout: commandMs,
+    timeout: commandTimeoutMs,
     maxBuffer: 64 << 20,
   });
   return stdout;
 }
 
 const running = new Set<ChildProcess>();
-// Nothing outlives the run, however it ends.
+// No child process may outlive the test run, however it ends.
 process.on('exit', () => {
   for (const child of running) child.kill('SIGKILL');
 });
 
-/** A Holdfast that runs until it is killed or asked to end. */
+/** A running Holdfast process. */
 export class Running {
   private constructor(
     private readonly child: ChildProcess,
@@ -40,7 +40,7 @@ export class Running {
     readonly ready: Readiness,
   ) {}
 
-  /** Starts the program, with more variables in its environment, and waits until it says where it can be reached. */
+  /** Starts the binary with extra environment variables and waits until it prints its addresses. */
   static async start(program: string, args: string[], variables: Record<string, string> = {}): Promise<Running> {
     const child = spawn(program, [...args, '--json'], {
       stdio: ['ignore', 'pipe', 'pipe'],
@@ -49,31 +49,31 @@ export class Running {
     running.add(child);
     const ended = once(child, 'exit').finally(() => running.delete(child));
     try {
-      return new Running(child, ended, await readiness(child));
+      return new Running(child, ended, await waitUntilReady(child));
     } catch (error) {
       child.kill('SIGKILL');
       throw error;
     }
   }
 
-  /** Ends it without a warning, as a power cut does. */
+  /** Kills the process without warning, like a power cut. */
   async kill(): Promise<void> {
     this.child.kill('SIGKILL');
     await this.ended;
   }
 }
 
-function readiness(child: ChildProcess): Promise<Readiness> {
+function waitUntilReady(child: ChildProcess): Promise<Readiness> {
   return new Promise((resolve, reject) => {
-    let printed = '';
-    let said = '';
+    let stdout = '';
+    let stderr = '';
     const giveUp = (why: string) => {
       clearTimeout(timer);
-      reject(new Error(`${why}: ${child.spawnargs.join(' ')}\n${said}`));
+      reject(new Error(`${why}: ${child.spawnargs.join(' ')}\n${stderr}`));
     };
     const timer = setTimeout(() => {
       giveUp('The program does not get ready');
-    }, startMs);
+    }, startTimeoutMs);
     child.once('error', (error) => {
       giveUp(error.message);
     });
@@ -81,11 +81,11 @@ function readiness(child: ChildProcess): Promise<Readiness> {
       giveUp(`The program ended with ${String(code)} instead of getting ready`);
     });
     child.stderr?.on('data', (part: Buffer) => {
-      said = (said + part.toString()).slice(-saidMax);
+      stderr = (stderr + part.toString()).slice(-maxStderrLength);
     });
     child.stdout?.on('data', (part: Buffer) => {
-      printed += part.toString();
-      const ready = parsed(printed);
+      stdout += part.toString();
+      const ready = parseReadiness(stdout);
       if (ready === null) return;
       clearTimeout(timer);
       resolve(ready);
@@ -93,11 +93,11 @@ function readiness(child: ChildProcess): Promise<Readiness> {
   });
 }
 
-function parsed(text: string): Readiness | null {
+function parseReadiness(text: string): Readiness | null {
   try {
     return JSON.parse(text) as Readiness;
   } catch {
-    // Not all of it is there yet.
+    // The output is still incomplete.
     return null;
   }
 }

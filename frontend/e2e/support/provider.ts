@@ -3,12 +3,15 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import Provider from 'oidc-provider';
 
-/** A certified OpenID provider on loopback. It takes any password; the login is the address, and is verified unless it begins with "?". */
+/**
+ * Starts a certified OpenID provider on loopback. It accepts any password. The login is the email address, which counts as verified unless
+ * it begins with "?".
+ */
 export async function startProvider(portal: string, secret: string) {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   const issuer = `http://127.0.0.1:${String((server.address() as AddressInfo).port)}`;
-  const answer = new Provider(issuer, {
+  const handler = new Provider(issuer, {
     clients: [{ client_id: 'holdfast', client_secret: secret, redirect_uris: [`${portal}sign-in/callback`] }],
     claims: { email: ['email', 'email_verified'], profile: ['name'] },
     pkce: { required: () => true },
@@ -17,6 +20,6 @@ export async function startProvider(portal: string, secret: string) {
       claims: () => ({ sub, email: sub.replace('?', ''), email_verified: !sub.startsWith('?') }),
     }),
   }).callback();
-  server.on('request', (request, response) => void answer(request, response));
+  server.on('request', (request, response) => void handler(request, response));
   return { issuer, close: () => server.close() };
 }

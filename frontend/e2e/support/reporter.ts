@@ -1,8 +1,8 @@
 import type { FullResult, Reporter, TestCase, TestError, TestResult } from '@playwright/test/reporter';
 
-const colours = new RegExp(`${String.fromCharCode(27)}\\[[0-9;]*m`, 'g');
+const ansiColours = new RegExp(`${String.fromCharCode(27)}\\[[0-9;]*m`, 'g');
 
-/** One line a journey, the reason of a failure below it, and a line that counts at the end. */
+/** Prints one line for each journey, the errors below each failure, and the totals at the end. */
 export default class CountingReporter implements Reporter {
   private passed = 0;
   private failed = 0;
@@ -12,16 +12,16 @@ export default class CountingReporter implements Reporter {
   }
 
   onTestEnd(test: TestCase, result: TestResult): void {
-    const good = result.status === 'passed';
-    if (good) this.passed++;
+    const passed = result.status === 'passed';
+    if (passed) this.passed++;
     else this.failed++;
-    this.say(`${good ? 'ok  ' : 'FAIL'} ${(result.duration / 1000).toFixed(1).padStart(5)} s  ${test.title}`);
+    this.say(`${passed ? 'ok  ' : 'FAIL'} ${(result.duration / 1000).toFixed(1).padStart(5)} s  ${test.title}`);
     for (const error of result.errors) this.explain(error);
-    if (good) return;
+    if (passed) return;
     for (const file of result.attachments) if (file.path !== undefined) this.say(`      ${file.name}: ${file.path}`);
   }
 
-  /** What fails outside of journeys, such as a file that cannot be read. */
+  /** Reports an error outside any journey, such as a file that cannot be loaded. */
   onError(error: TestError): void {
     this.failed++;
     this.explain(error);
@@ -41,7 +41,7 @@ export default class CountingReporter implements Reporter {
       text
         .filter((line) => line !== '')
         .join('\n')
-        .replaceAll(colours, '')
+        .replaceAll(ansiColours, '')
         .replace(/^/gm, '      '),
     );
   }

@@ -11,7 +11,7 @@ export interface Listed {
   rows: { id: string; title: string }[];
 }
 
-/** Opens an address; clicks and keys may follow. */
+/** Returns a screenshot step that opens a path and then runs optional interactions. */
 export function at(path: string, more: (page: Page) => Promise<void> = () => Promise.resolve()): Picture['show'] {
   return async (page, go = load) => {
     await go(page, path);
@@ -24,7 +24,7 @@ export async function load(page: Page, path: string): Promise<void> {
   await page.goto(new URL(path, page.url()).href);
 }
 
-/** Goes there as a link does, without loading everything anew: much quicker, but what lies above the screen has to be closed before. */
+/** Navigates without reloading, like a link. This is much faster, but open overlays must be closed first. */
 export async function follow(page: Page, path: string): Promise<void> {
   await page.evaluate((to) => {
     history.pushState(null, '', to);
@@ -40,7 +40,7 @@ export const firstRun: Picture[] = [
   },
 ];
 
-/** A site without a ticket: what screens say when there is nothing, and what an import would bring. */
+/** Screenshots of a site without tickets: the empty states and an import preview. */
 export const empty: Picture[] = [
   { name: 'empty-my-work', show: at('/my-work') },
   { name: 'empty-tickets', show: at('/tickets') },
@@ -123,7 +123,7 @@ export function screens(ids: {
   ];
 }
 
-/** Two people change title and description of one ticket while they are apart. */
+/** Creates a conflict by editing one ticket's title and description on two devices while both are offline. */
 export async function disagree(a: Device, b: Device, id: string): Promise<void> {
   await expect(async () => {
     await b.call('GET', `/tickets/${id}`);
@@ -157,7 +157,7 @@ export async function first(desktop: Desktop, path: string): Promise<string> {
   return id;
 }
 
-/** Breaks a file of the draft, so that its problem is shown. */
+/** Makes a file of the configuration draft invalid, so that its validation error is shown. */
 export async function breakDraft(device: Device): Promise<void> {
   const file = await device.call<{ text: string; commit: string }>('GET', '/config/file?path=categories.yaml');
   await device.call('PUT', '/config/file?path=categories.yaml', {

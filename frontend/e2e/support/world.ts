@@ -8,14 +8,14 @@ import { Frame } from '../pages/frame';
 import { type Beginning, Device } from './device';
 import { surroundings } from './environment';
 
-/** A desktop with the browser window that a person has open on it. */
+/** A desktop device and its browser window. */
 export interface Desktop {
   device: Device;
   page: Page;
   frame: Frame;
 }
 
-/** Devices in a folder of their own, with a window each. All of it goes when the journey ends. */
+/** The devices and windows of one journey, in a temporary folder. Everything is removed when the journey ends. */
 export class World {
   private readonly devices: Device[] = [];
   private readonly complaints: string[] = [];
@@ -30,22 +30,22 @@ export class World {
     return new World(browser, await mkdtemp(join(tmpdir(), 'holdfast-journey-')), program);
   }
 
-  /** A desktop that nobody has set up yet. */
+  /** Starts a desktop that has not been set up. */
   async fresh(name: string, variables: Record<string, string> = {}): Promise<Desktop> {
     return this.open(await this.keep(Device.desktop(this.program, name, this.folder)).start(variables));
   }
 
-  /** A node that begins a cluster. */
+  /** Starts a node that bootstraps a cluster. */
   async node(): Promise<Device> {
     return this.keep(Device.node(this.program, 'Node', this.folder, await freeAddress())).start();
   }
 
-  /** A desktop that belongs to the cluster of the node. The first person of a cluster is its administrator. */
+  /** Starts a desktop that has joined the node's cluster. The first person to join is the administrator. */
   async joined(name: string, node: Device, person: string): Promise<Desktop> {
     return this.open(await this.startJoined(name, node, person));
   }
 
-  /** A desktop that is a site of its own, Ada's; prepare does what has to be there before it starts. */
+  /** Starts a standalone desktop with its own site, owned by Ada. `prepare` runs before it starts. */
   async site(
     name: string,
     pack: Beginning = {},
@@ -56,7 +56,7 @@ export class World {
     return this.open(await device.start());
   }
 
-  /** A node with the desktops of Ada, who administers, and Blaise. */
+  /** Starts a node and the desktops of Ada, the administrator, and Blaise. */
   async office(): Promise<{ node: Device; a: Desktop; b: Desktop }> {
     const node = await this.node();
     // Ada must join first to become the administrator; her window loads while Blaise joins.
@@ -65,7 +65,7 @@ export class World {
     return { node, a, b };
   }
 
-  /** A window on a device. Each device has its own cookies, although all have the same host. */
+  /** Opens a window on a device. Each gets its own browser context, because all devices share one host name and would share cookies. */
   async open(device: Device, options: BrowserContextOptions = {}): Promise<Desktop> {
     const context = await this.browser.newContext({
       viewport: { width: 1280, height: 800 },
@@ -85,7 +85,7 @@ export class World {
     return { device, page, frame: new Frame(page) };
   }
 
-  /** What windows said that nobody should have to read: errors of scripts, styles and requests. Asking forgets them. */
+  /** Returns and clears the script, style and request errors that the windows have logged. */
   takeComplaints(): string[] {
     return this.complaints.splice(0);
   }
@@ -108,7 +108,7 @@ export class World {
   }
 }
 
-/** An address of this computer that nobody listens on at the moment. */
+/** Returns a loopback address with a currently unused port. */
 async function freeAddress(): Promise<string> {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
@@ -118,13 +118,13 @@ async function freeAddress(): Promise<string> {
   return `127.0.0.1:${String(port)}`;
 }
 
-/** A journey with its world. It fails when a window complained. */
+/** The test function with a `world` fixture. A journey fails if any window logged an error. */
 export const journey = base.extend<{ world: World; program: string }>({
   program: [surroundings().binary, { option: true }],
-  world: async ({ browser, program }, give) => {
+  world: async ({ browser, program }, provide) => {
     const world = await World.create(browser, program);
     try {
-      await give(world);
+      await provide(world);
       expect.soft(world.takeComplaints(), 'what windows complained about').toEqual([]);
     } finally {
       await world.close();

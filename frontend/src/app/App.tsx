@@ -28,17 +28,17 @@ import { shownKinds } from './features';
 import { newRouter } from './routes';
 import { Toasts } from './Toasts';
 
-/** The whole interface. */
+/** The root component. */
 export function App() {
   const [client] = useState(newQueryClient);
   return (
     <QueryClientProvider client={client}>
-      <Themed />
+      <ThemedApp />
     </QueryClientProvider>
   );
 }
 
-function Themed() {
+function ThemedApp() {
   const [router] = useState(newRouter);
   const prefs = usePrefs();
   const language = languageOf(prefs);
@@ -58,7 +58,7 @@ function Themed() {
       {...(prefs.theme === 'system' ? {} : { forceColorScheme: prefs.theme })}
     >
       <LanguageContext value={language}>
-        <Gate router={router} />
+        <SetupGate router={router} />
         <Toasts
           go={(path) => {
             router.history.push(path);
@@ -69,12 +69,12 @@ function Themed() {
   );
 }
 
-/** Frames to wait for the first screen's heading before what is there is reported anyway; and how much of it. */
+/** How many frames to wait for the first heading before reporting the rendered text anyway, and how many characters to report. */
 const framesMax = 300;
 const renderedMax = 2000;
 
-/** What this device keeps for the interface; read again when somebody comes back to this page from another one. */
-const keptHere = queryOptions({
+/** Loads this device's drafts and recently opened records, and reloads them when the window regains the focus. */
+const deviceStateQuery = queryOptions({
   queryKey: keys.kept,
   queryFn: async ({ signal }) => {
     await Promise.all([fetchDrafts(signal), fetchOpened(signal).catch(() => undefined)]);
@@ -83,14 +83,14 @@ const keptHere = queryOptions({
   refetchOnWindowFocus: 'always',
 });
 
-/** The first run until this device has a site, then the screens. */
-function Gate({ router }: { router: ReturnType<typeof newRouter> }) {
+/** Shows the unlock or first-run screen until the device is set up, then the app. */
+function SetupGate({ router }: { router: ReturnType<typeof newRouter> }) {
   const client = useQueryClient();
   const { data, error, refetch } = useQuery(queries.setup());
-  // Forms begin with what was typed before.
-  const drafts = useQuery(keptHere);
+  // Drafts must be loaded before any form renders.
+  const drafts = useQuery(deviceStateQuery);
   useEffect(flushDraftsOnExit, []);
-  // What the first run made has to be written down before the screens open. Whoever makes a new key within them is asked there.
+  // The recovery secrets from the first run must be written down before the app opens. A key created later is confirmed inside the app.
   const [open, setOpen] = useState(false);
   const opens = data?.ready === true && (open || data.unwritten !== true);
   if (data !== undefined && open !== opens) setOpen(opens);
@@ -121,13 +121,13 @@ function Gate({ router }: { router: ReturnType<typeof newRouter> }) {
   useEffect(() => {
     if (shown === undefined) return undefined;
     let frame = 0;
-    const look = (left: number) => {
+    const waitForHeading = (left: number) => {
       frame = requestAnimationFrame(() => {
-        if (document.querySelector('h1') === null && left > 0) look(left - 1);
+        if (document.querySelector('h1') === null && left > 0) waitForHeading(left - 1);
         else reportRendered(document.body.innerText.slice(0, renderedMax));
       });
     };
-    look(framesMax);
+    waitForHeading(framesMax);
     return () => {
       cancelAnimationFrame(frame);
     };
@@ -143,7 +143,7 @@ function Gate({ router }: { router: ReturnType<typeof newRouter> }) {
       <Unlock
         setup={data}
         onReady={(setup) => {
-          client.removeQueries({ queryKey: keys.kept }); // what was typed before lies in the data that was shut
+          client.removeQueries({ queryKey: keys.kept }); // the drafts are in the data that was locked
           ready(setup);
         }}
       />

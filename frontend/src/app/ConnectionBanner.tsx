@@ -7,15 +7,15 @@ import { mayCreate, useKind } from '@/records/kinds';
 import { RecordLink } from '@/records/links';
 import classes from './frame.module.css';
 
-/** Says on every screen that mail does not come or go. Of other connections only those hear who can mend them. */
+/** Warns on every screen that a mailbox is failing. Failures of other connections are only shown to users who can fix them. */
 export function ConnectionBanner() {
   const t = useText();
-  const here = useLocation({ select: (location) => location.pathname });
-  const mends = mayCreate(useKind('mailbox'));
+  const pathname = useLocation({ select: (location) => location.pathname });
+  const canManage = mayCreate(useKind('mailbox'));
   const [first] = (useQuery(connectionQueries.all()).data?.connections ?? [])
-    .filter(({ paused, connection }) => !paused && (mends || connection.kind === 'mailbox'))
+    .filter(({ paused, connection }) => !paused && (canManage || connection.kind === 'mailbox'))
     .flatMap((one) => one.jobs.filter(({ trouble }) => trouble !== undefined).map((job) => ({ ...one, ...job })));
-  if (first === undefined || here.startsWith('/connections')) return null;
+  if (first === undefined || pathname.startsWith('/connections')) return null;
   const words = t.connections;
   return (
     <section className={classes.outage} aria-label={words.title}>

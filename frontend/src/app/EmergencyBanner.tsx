@@ -11,33 +11,33 @@ import { MajorDue, minutesPast } from '@/entities/continuity/MajorIncidentLines'
 import { RecordLink } from '@/records/links';
 import classes from './frame.module.css';
 
-/** Whoever owes an update is told again after so many minutes. */
-const nagMinutes = 5;
+/** The interval at which a user is reminded of an overdue status update. */
+const reminderMinutes = 5;
 const linesMax = 3;
 
-/** Says on every screen that a plan runs, which step is this person's, and that people wait for their update. */
+/** Shows active continuity plans, the user's steps in them, and the user's overdue major incident updates on every screen. */
 export function EmergencyBanner() {
   const t = useText();
   const now = useNow();
-  const here = useLocation({ select: (location) => location.pathname });
+  const pathname = useLocation({ select: (location) => location.pathname });
   const { events = [], majors = [] } = useQuery(continuityQueries.active()).data ?? {};
-  const owed = majors.flatMap((one) => {
+  const overdueUpdates = majors.flatMap((one) => {
     const over = one.yours && one.updateDue !== undefined ? minutesPast(new Date(one.updateDue), now) : -1;
-    return over >= 0 ? [{ ...one, over: over - (over % nagMinutes) }] : [];
+    return over >= 0 ? [{ ...one, over: over - (over % reminderMinutes) }] : [];
   });
-  const told = useRef(new Set<string>());
+  const notified = useRef(new Set<string>());
   useEffect(() => {
-    const tell = (key: string, title: string, body: string) => {
-      if (!told.current.has(key + body)) notify(key + body, title, body);
-      told.current.add(key + body);
+    const notifyOnce = (key: string, title: string, body: string) => {
+      if (!notified.current.has(key + body)) notify(key + body, title, body);
+      notified.current.add(key + body);
     };
-    for (const { major, updateDue = '', over } of owed)
-      tell(updateDue, major.title, t.majors.overdue(minutesText(over)));
+    for (const { major, updateDue = '', over } of overdueUpdates)
+      notifyOnce(updateDue, major.title, t.majors.overdue(minutesText(over)));
     for (const { event, yours } of events)
-      for (const step of yours) tell(event.id, event.title, t.continuity.yourStep(step));
+      for (const step of yours) notifyOnce(event.id, event.title, t.continuity.yourStep(step));
   });
   const lines = [
-    ...owed.map((one) => ({ record: one.major, what: t.majors.one, more: <MajorDue of={one} /> })),
+    ...overdueUpdates.map((one) => ({ record: one.major, what: t.majors.one, more: <MajorDue of={one} /> })),
     ...events
       .filter(({ real, yours }) => real || yours.length > 0)
       .sort((a, b) => Number(b.real) - Number(a.real))
@@ -48,7 +48,7 @@ export function EmergencyBanner() {
       })),
   ];
   return lines
-    .filter(({ record }) => !here.endsWith(record.id))
+    .filter(({ record }) => !pathname.endsWith(record.id))
     .slice(0, linesMax)
     .map(({ record, what, more }) => (
       <section

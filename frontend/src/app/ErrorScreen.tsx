@@ -3,11 +3,11 @@ import { type ErrorComponentProps, useNavigate, useRouter } from '@tanstack/reac
 import { useText } from '@/state/language';
 import { Empty } from '@/ui/states';
 
-/** A screen that failed to show. Data and drafts are untouched. */
+/** Shown when a screen throws while rendering. Data and drafts are unaffected. */
 export function Crashed({ error, reset }: ErrorComponentProps) {
   const t = useText();
   const router = useRouter();
-  const again = () => {
+  const retry = () => {
     reset();
     void router.invalidate();
   };
@@ -18,7 +18,7 @@ export function Crashed({ error, reset }: ErrorComponentProps) {
         icon={IconAlertTriangle}
         title={t.errors.crashed}
         hint={t.errors.crashedHelp}
-        action={{ label: t.common.retry, run: again }}
+        action={{ label: t.common.retry, run: retry }}
       />
       <p className="faint mono" style={{ textAlign: 'center' }}>
         {error instanceof Error ? error.message : String(error)}

@@ -42,21 +42,21 @@ import { ZoneName } from './TimeZoneLabel';
 
 type Overlay = 'palette' | 'shortcuts' | null;
 
-const foldBelow = '(width < 900px)';
+const collapseMediaQuery = '(width < 900px)';
 
-/** The frame of every screen: sidebar, top bar, and what is reached by keyboard from anywhere. */
+/** The app shell: sidebar, top bar, banners and global keyboard shortcuts. */
 export function Frame() {
   const t = useText();
   const [overlay, setOverlay] = useState<Overlay>(null);
   const [chosenFold, setChosenFold] = useState(() => readStored('sidebar') === 'folded');
-  const narrow = useMediaQuery(scaledMedia(foldBelow, useStore(zoomLevel))) ?? false;
+  const narrow = useMediaQuery(scaledMedia(collapseMediaQuery, useStore(zoomLevel))) ?? false;
   const folded = chosenFold || narrow;
   const toggleFold = () => {
     setChosenFold(!chosenFold);
     writeStored('sidebar', chosenFold ? null : 'folded');
   };
   useGlobalKeys(setOverlay);
-  useMenuOfWindow(setOverlay);
+  useNativeMenu(setOverlay);
   useLinks();
   useClockNotices();
   useNotifications();
@@ -156,8 +156,8 @@ function useGlobalKeys(open: (overlay: Overlay) => void): void {
   }, []);
 }
 
-/** The menu of the native window does what the keyboard does. */
-function useMenuOfWindow(open: (overlay: Overlay) => void): void {
+/** Handles the commands of the native window's menu, which mirror the keyboard shortcuts. */
+function useNativeMenu(open: (overlay: Overlay) => void): void {
   const navigate = useNavigate();
   const toggleOffline = useToggleOffline();
   useEffect(
@@ -244,7 +244,7 @@ function TopBar({ open }: { open: (overlay: Overlay) => void }) {
         <ZoneName />
         <NewMenu />
         <SyncChip />
-        <Profile open={open} />
+        <ProfileMenu open={open} />
       </div>
     </header>
   );
@@ -276,7 +276,7 @@ function NewMenu() {
   );
 }
 
-function Profile({ open }: { open: (overlay: Overlay) => void }) {
+function ProfileMenu({ open }: { open: (overlay: Overlay) => void }) {
   const t = useText();
   const me = useMyself();
   const { data: sync } = useQuery(queries.sync());

@@ -4,13 +4,13 @@ import { useLanguage } from '@/state/language';
 import type { Place } from '@/records/feature';
 import classes from './frame.module.css';
 
-/** An entry of the sidebar; of a folded one, its icon. */
+/** A sidebar link. In a collapsed sidebar it shows only the icon. */
 export function PlaceLink({ place, folded }: { place: Place; folded: boolean }) {
   const language = useLanguage();
   const path = useRouterState({ select: (state) => state.location.pathname });
   const active = path === place.to || path.startsWith(`${place.to}/`);
   const label = place.label[language];
-  const { icon: Picture, badge: Badge } = place;
+  const { icon: EntryIcon, badge: Badge } = place;
   return (
     <Tooltip label={label} position="right" disabled={!folded}>
       <Link
@@ -21,7 +21,7 @@ export function PlaceLink({ place, folded }: { place: Place; folded: boolean }) 
         aria-current={active ? 'page' : undefined}
         {...(folded ? { 'aria-label': label } : {})}
       >
-        <Picture size={18} stroke={1.5} aria-hidden />
+        <EntryIcon size={18} stroke={1.5} aria-hidden />
         {!folded && <span className="ellipsis">{label}</span>}
         {!folded && Badge !== undefined && <Badge />}
       </Link>

@@ -8,7 +8,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-it("says what happened to this device's data until somebody has read it", async () => {
+it("shows a notice about this device's data until it is dismissed", async () => {
   program({
     'GET /sync': {
       state: 'up_to_date',

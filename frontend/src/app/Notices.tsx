@@ -7,15 +7,15 @@ import { queries } from '@/bridge/queries';
 import { useText } from '@/state/language';
 import classes from './frame.module.css';
 
-/** What happened to this device's data, wherever people work, until they have read it. */
+/** Shows notices about this device's data on every screen until they are dismissed. */
 export function Notices() {
   const t = useText();
   const { data } = useQuery(queries.sync());
   const [read, setRead] = useState<readonly string[]>([]);
-  // The Sync screen says it among what needs somebody.
-  const here = useLocation({ select: (location) => location.pathname });
+  // The Sync screen lists these notices itself.
+  const pathname = useLocation({ select: (location) => location.pathname });
   const unread = (data?.notices ?? []).filter((notice) => !read.includes(notice.sentence));
-  if (here === '/sync') return null;
+  if (pathname === '/sync') return null;
   return unread.map((notice) => (
     <section key={notice.name} className={classes.outage} aria-label={t.frame.notice.title}>
       <IconAlertTriangle size={16} stroke={1.5} aria-hidden />

@@ -7,7 +7,7 @@ import type { ScreenProps } from '@/records/feature';
 import { usePathOf } from '@/records/kinds';
 import { Empty, Loaded } from '@/ui/states';
 
-/** Where holdfast://NUMBER leads: on to the record that has this number. */
+/** The target of holdfast://NUMBER links. It redirects to the record with that number. */
 export function ByNumber({ params }: ScreenProps) {
   const t = useText();
   const pathOf = usePathOf();

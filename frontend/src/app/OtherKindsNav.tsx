@@ -8,17 +8,17 @@ import { useAllKinds } from '@/records/kinds';
 import classes from './frame.module.css';
 import { PlaceLink } from './NavItem';
 
-const storedPlace = 'sidebar-others';
+const storageKey = 'sidebar-others';
 
-/** The kinds without a place of their own, under one heading, so that the sidebar stays short. */
+/** Groups the kinds without their own sidebar entry under one collapsible heading, to keep the sidebar short. */
 export function OtherPlaces({ folded }: { folded: boolean }) {
   const t = useText();
   const kinds = useAllKinds().filter((kind) => kind.plain || kind.amongOthers === true);
   const path = useRouterState({ select: (state) => state.location.pathname });
-  const among = kinds.some((kind) => path === kind.list.to || path.startsWith(`${kind.list.to}/`));
-  const [chosen, setChosen] = useState(() => readStored(storedPlace) === 'open');
+  const containsCurrent = kinds.some((kind) => path === kind.list.to || path.startsWith(`${kind.list.to}/`));
+  const [chosen, setChosen] = useState(() => readStored(storageKey) === 'open');
   if (kinds.length === 0) return null;
-  const open = chosen || among;
+  const open = chosen || containsCurrent;
   const Arrow = open ? IconChevronDown : IconChevronRight;
   return (
     <>
@@ -27,7 +27,7 @@ export function OtherPlaces({ folded }: { folded: boolean }) {
         aria-expanded={open}
         onClick={() => {
           setChosen(!chosen);
-          writeStored(storedPlace, chosen ? null : 'open');
+          writeStored(storageKey, chosen ? null : 'open');
         }}
         {...(folded ? { 'aria-label': t.record.others, title: t.record.others } : {})}
       >

@@ -9,7 +9,7 @@ import { useNow } from '@/state/clock';
 import { useLanguage, useText } from '@/state/language';
 import classes from './frame.module.css';
 
-/** What people must do differently while this device is cut off: who is reachable, what waits, what cannot be decided. */
+/** Tells users of an offline device which peers are reachable, how many edits are not synced and that decisions must wait. */
 export function OutageBanner() {
   const t = useText();
   const language = useLanguage();
@@ -17,9 +17,9 @@ export function OutageBanner() {
   const { data } = useQuery(queries.sync());
   const [hidden, setHidden] = useState('');
   const key = data?.since ?? 'unknown';
-  // The Sync screen says it all in its headline.
-  const here = useLocation({ select: (location) => location.pathname });
-  if (data === undefined || data.state !== 'cut_off' || hidden === key || here === '/sync') return null;
+  // The Sync screen shows the same information in its headline.
+  const pathname = useLocation({ select: (location) => location.pathname });
+  if (data === undefined || data.state !== 'cut_off' || hidden === key || pathname === '/sync') return null;
   const since = parseInstant(data.since);
   const names = (data.peers ?? []).filter((peer) => peer.connected).map((peer) => peer.name);
   const words = [

@@ -56,7 +56,7 @@ interface PaletteProps {
   showShortcuts: () => void;
 }
 
-/** Records and commands in one place, by keyboard. */
+/** The command palette, which searches records and commands. */
 export function Palette({ opened, close, showShortcuts }: PaletteProps) {
   const t = useText();
   return (
@@ -80,15 +80,15 @@ const typingMs = 40;
 const sameAddress = (a: Address, b: Address): boolean =>
   a.to === b.to && formatSearch(a.search ?? {}) === formatSearch(b.search ?? {});
 
-/** Keys that only lead elsewhere; the palette has better ways for that. */
-const leaving = ['Escape', 'j', 'k'];
+/** Shortcuts that only navigate away, which the palette does not list. */
+const navigationKeys = ['Escape', 'j', 'k'];
 
-/** What can be done with the record behind the palette. */
+/** Returns the actions of the record that is open behind the palette. */
 function usePageActions(typed: string): Item[] {
   const t = useText();
   const own = useStore(activeShortcuts)
     .flatMap((layer) => layer.current)
-    .filter((one) => one.group === 'ticket' && !leaving.includes(one.keys));
+    .filter((one) => one.group === 'ticket' && !navigationKeys.includes(one.keys));
   const words = typed.trim().toLowerCase();
   return own
     .filter((one) => ` ${one.label.toLowerCase()}`.includes(` ${words}`))
@@ -103,13 +103,13 @@ function usePageActions(typed: string): Item[] {
 }
 
 const pagesMax = 3;
-/** Fewer letters are on every page. */
-const manualLettersMin = 3;
+/** Shorter queries would match every page of the manual. */
+const minManualQueryLength = 3;
 
 function useManualPages(q: string): Item[] {
   const t = useText();
   const navigate = useNavigate();
-  const enabled = q.length >= manualLettersMin;
+  const enabled = q.length >= minManualQueryLength;
   const { data, isPlaceholderData } = useQuery({ ...helpQueries.pages(useLanguage(), q), enabled });
   return (data === undefined || isPlaceholderData || !enabled ? [] : data.pages)
     .slice(0, pagesMax)
@@ -122,10 +122,10 @@ function useManualPages(q: string): Item[] {
     }));
 }
 
-/** How many records are offered; the list of tickets has the others. */
+/** The maximum number of records shown. The ticket list shows the rest. */
 const hitsMax = 12;
 
-/** What fits the words; settled once the records among it belong to all that is typed. */
+/** Returns the items that match the typed text. `settled` is true once the search results reflect the latest text. */
 function useItems(typed: string, showShortcuts: () => void): { items: Item[]; settled: boolean } {
   const t = useText();
   const language = useLanguage();
@@ -144,14 +144,14 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
     (to: string, search: Record<string, string> = {}) =>
     () =>
       void navigate({ to, search });
-  const write =
+  const openNewTicket =
     (search: Record<string, string> = {}) =>
     () => {
       typeAhead('new-ticket');
       void navigate({ to: '/tickets/new', search });
     };
   const saved = useSavedViews();
-  const here = usePageActions(typed);
+  const pageActions = usePageActions(typed);
   const manual = useManualPages(q);
   const matches = (label: string) => label.toLowerCase().includes(typed.trim().toLowerCase());
 
@@ -186,7 +186,7 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
           side: one.number,
           run: go(pathOf(one)),
         }));
-  // Until something is typed there is what is wanted every day; the first of the New menu is the new ticket itself.
+  // Without a query, show only the everyday commands. The first kind is skipped because "New ticket" is listed separately.
   const idle = typed.trim() === '';
   const newOnes = kinds
     .filter(mayCreate)
@@ -194,7 +194,7 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
   const lists = idle
     ? []
     : kinds.filter(({ list }) => ![...places, ...innerPlaces].some((place) => sameAddress(place, list)));
-  const newOf = (kind: KnownKind): Item => ({
+  const createItem = (kind: KnownKind): Item => ({
     id: `new-${kind.kind}`,
     group: t.palette.commands,
     icon: IconPlus,
@@ -205,8 +205,15 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
     },
   });
   const commands: Item[] = [
-    { id: 'new', group: t.palette.commands, icon: IconPlus, title: t.frame.newTicket, shortcut: 'c', run: write() },
-    ...newOnes.map(newOf),
+    {
+      id: 'new',
+      group: t.palette.commands,
+      icon: IconPlus,
+      title: t.frame.newTicket,
+      shortcut: 'c',
+      run: openNewTicket(),
+    },
+    ...newOnes.map(createItem),
     {
       id: 'offline',
       group: t.palette.commands,
@@ -301,28 +308,28 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
             group: t.frame.new,
             icon: IconPlus,
             title: t.palette.createFrom(typed.trim()),
-            run: write({ title: typed.trim() }),
+            run: openNewTicket({ title: typed.trim() }),
           },
         ];
-  // Whoever types the whole name of a screen means that, and not a text that has the word.
+  // An exact match of a screen's name ranks above records that contain the word.
   const named = commands.filter(
     (item) => item.group === t.palette.places && item.title.toLowerCase() === typed.trim().toLowerCase(),
   );
   const others = commands.filter((item) => !named.includes(item));
-  return { items: [...here, ...named, ...opened, ...found, ...all, ...others, ...create, ...manual], settled };
+  return { items: [...pageActions, ...named, ...opened, ...found, ...all, ...others, ...create, ...manual], settled };
 }
 
 function PaletteBody({ close, showShortcuts }: { close: () => void; showShortcuts: () => void }) {
   const t = useText();
   const [typed, setTyped] = useState('');
-  const [place, setPlace] = useState(0);
+  const [place, setIndex] = useState(0);
   const [entered, setEntered] = useState(false);
   const input = useRef<HTMLInputElement>(null);
   useTypeAhead('palette', input, (text) => {
     setTyped(text.replaceAll('\n', ''));
     setEntered(text.endsWith('\n'));
   });
-  // Titles may have changed since, by others or by an undo.
+  // Refresh the recent records, whose titles may have changed through another user's edit or an undo.
   useEffect(() => {
     fetchOpened().catch(() => undefined);
   }, []);
@@ -333,7 +340,7 @@ function PaletteBody({ close, showShortcuts }: { close: () => void; showShortcut
     close();
     item.run();
   };
-  // Whoever types a number and Enter in one go means the record, which is found a moment later.
+  // If Enter is pressed before the search has finished, choose the item once the results arrive.
   const chosen = entered && settled ? items[active] : undefined;
   useEffect(() => {
     if (chosen === undefined) return;
@@ -351,7 +358,7 @@ function PaletteBody({ close, showShortcuts }: { close: () => void; showShortcut
     if (event.key === 'Enter' && settled) choose(items[active]);
     else if (event.key === 'Enter') setEntered(true);
     else if (to !== undefined && event.key !== 'Home' && event.key !== 'End') {
-      setPlace(to);
+      setIndex(to);
       document.getElementById(`palette-${String(to)}`)?.scrollIntoView({ block: 'nearest' });
     } else return;
     event.preventDefault();
@@ -373,7 +380,7 @@ function PaletteBody({ close, showShortcuts }: { close: () => void; showShortcut
         value={typed}
         onChange={(e) => {
           setTyped(e.currentTarget.value);
-          setPlace(0);
+          setIndex(0);
           setEntered(false);
         }}
         onKeyDown={onKeyDown}
@@ -410,9 +417,9 @@ function ItemLine({
   active: boolean;
   choose: (item: Item) => void;
 }) {
-  const Picture = item.icon;
+  const ItemIcon = item.icon;
   return (
-    // The arrow keys of the input above move through the options.
+    // The input above handles the keyboard.
     // eslint-disable-next-line jsx-a11y/click-events-have-key-events
     <div
       id={`palette-${String(index)}`}
@@ -425,7 +432,7 @@ function ItemLine({
         choose(item);
       }}
     >
-      <Picture size={17} stroke={1.5} aria-hidden />
+      <ItemIcon size={17} stroke={1.5} aria-hidden />
       <div className={classes.itemText}>
         <div className={classes.itemTitle}>{item.title}</div>
         {item.snippet !== undefined && item.snippet !== '' && (

@@ -12,7 +12,7 @@ function keyName(key: string, control: string): string {
   return key === 'Escape' ? 'Esc' : key;
 }
 
-/** Everything the keyboard does where it was opened. */
+/** A dialog that lists the shortcuts of the current screen. */
 export function ShortcutSheet({ opened, close }: { opened: boolean; close: () => void }) {
   const t = useText();
   const layers = useStore(activeShortcuts);

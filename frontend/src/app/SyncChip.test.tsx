@@ -54,11 +54,11 @@ describe('the sync chip', () => {
     expect(chipLook(textsIn('en'), status(part), true, '14:02')).toMatchObject({ tone, words });
   });
 
-  it('says when the program itself does not answer', () => {
+  it('reports that the server is not responding', () => {
     expect(chipLook(textsIn('en'), status({}), false, '')).toMatchObject({ tone: 'bad', words: 'Not answering' });
   });
 
-  it('speaks German', () => {
+  it('is translated into German', () => {
     expect(chipLook(textsIn('de'), status({ state: 'waiting', waiting: 1 }), true, '').words).toBe('1 Änderung wartet');
   });
 });

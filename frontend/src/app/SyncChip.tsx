@@ -31,16 +31,16 @@ export interface ChipLook {
   words: string;
 }
 
-/** What the chip says: first what people must act on, then whether others see their work. */
-export function chipLook(t: Catalogue, status: SyncStatus | undefined, answering: boolean, since: string): ChipLook {
-  if (!answering) return { tone: 'bad', icon: IconPlugConnectedX, words: t.frame.chip.unreachable };
+/** Chooses the chip's tone, icon and text. Conditions that need action take precedence over the sync state. */
+export function chipLook(t: Catalogue, status: SyncStatus | undefined, isConnected: boolean, since: string): ChipLook {
+  if (!isConnected) return { tone: 'bad', icon: IconPlugConnectedX, words: t.frame.chip.unreachable };
   if (status === undefined) return { tone: 'quiet', icon: IconRefresh, words: t.frame.chip.unknown };
   if (status.shutOut === true) return { tone: 'bad', icon: IconAlertTriangle, words: t.frame.chip.shutOut };
   if (status.inactive === true) return { tone: 'bad', icon: IconAlertTriangle, words: t.frame.chip.inactive };
   if (status.leftBehind === true) return { tone: 'risk', icon: IconAlertTriangle, words: t.frame.chip.leftBehind };
   if (isNumberingStopped(status))
     return { tone: 'risk', icon: IconAlertTriangle, words: t.frame.chip.numberingStopped };
-  if (isArriving(status)) return { tone: 'quiet', icon: IconRefresh, words: arrivalWords(t, status.arriving) };
+  if (isInitialSync(status)) return { tone: 'quiet', icon: IconRefresh, words: initialSyncLabel(t, status.arriving) };
   if (status.decisions > 0)
     return { tone: 'risk', icon: IconGitMerge, words: t.frame.chip.decisions(status.decisions) };
   switch (status.state) {
@@ -51,7 +51,7 @@ export function chipLook(t: Catalogue, status: SyncStatus | undefined, answering
         words: since === '' ? t.frame.chip.cut_off : t.frame.chip.cutOffSince(since),
       };
     case 'paused':
-      return { tone: 'quiet', icon: IconCloudOff, words: pausedWords(t, status.waiting, since) };
+      return { tone: 'quiet', icon: IconCloudOff, words: pausedLabel(t, status.waiting, since) };
     case 'waiting':
       return { tone: 'quiet', icon: IconUpload, words: t.frame.chip.waiting(status.waiting) };
     case 'sharing':
@@ -60,8 +60,8 @@ export function chipLook(t: Catalogue, status: SyncStatus | undefined, answering
         icon: IconRefresh,
         words:
           status.arriving !== undefined
-            ? arrivalWords(t, status.arriving)
-            : sharesWithNobody(status)
+            ? initialSyncLabel(t, status.arriving)
+            : hasNoPeers(status)
               ? t.frame.chip.saving
               : t.frame.chip.sharing,
       };
@@ -70,54 +70,54 @@ export function chipLook(t: Catalogue, status: SyncStatus | undefined, answering
   }
 }
 
-/** The first records are on their way: until they are here, what is to be decided may not be all. */
-function isArriving(status: SyncStatus): status is SyncStatus & { arriving: Arriving } {
+/** Reports whether the initial sync is still receiving records, during which the count of conflicts may be incomplete. */
+function isInitialSync(status: SyncStatus): status is SyncStatus & { arriving: Arriving } {
   return status.state === 'sharing' && status.arriving !== undefined && status.arriving.records < status.arriving.of;
 }
 
 const isNumberingStopped = (status: SyncStatus): boolean =>
   (status.notices ?? []).some(({ name }) => name === 'restored_recovering' || name === 'restored_stopped');
 
-const sharesWithNobody = (status: SyncStatus): boolean => (status.peers ?? []).length === 0;
+const hasNoPeers = (status: SyncStatus): boolean => (status.peers ?? []).length === 0;
 
-function arrivalWords(t: Catalogue, { records, of }: Arriving): string {
+function initialSyncLabel(t: Catalogue, { records, of }: Arriving): string {
   return records < of ? t.frame.chip.arriving(Math.floor((100 * records) / of)) : t.frame.chip.historyArriving;
 }
 
-function pausedWords(t: Catalogue, waiting: number, since: string): string {
+function pausedLabel(t: Catalogue, waiting: number, since: string): string {
   const offline = since === '' ? t.frame.chip.paused : t.frame.chip.pausedSince(since);
   return waiting > 0 ? `${offline} · ${t.frame.chip.waiting(waiting)}` : offline;
 }
 
-/** How sharing goes, everywhere in the corner; a click shows the short form of the Sync screen. */
+/** The sync status indicator in the top bar. A click opens a summary of the Sync screen. */
 export function SyncChip() {
   const t = useText();
   const language = useLanguage();
   const now = useNow();
   const { data } = useQuery(queries.sync());
-  const answering = useStore(connected);
+  const isConnected = useStore(connected);
   const [open, setOpen] = useState(false);
   const since = parseInstant(data?.since);
-  const look = chipLook(t, data, answering, since === null ? '' : clockTime(since, now, language));
-  const Picture = look.icon;
+  const appearance = chipLook(t, data, isConnected, since === null ? '' : clockTime(since, now, language));
+  const ChipIcon = appearance.icon;
   return (
     <Popover opened={open} onChange={setOpen} position="bottom-end" width={320} trapFocus returnFocus>
       <Popover.Target>
         <UnstyledButton
           className={classes.chip ?? ''}
-          data-tone={look.tone}
-          aria-label={t.frame.chip.label(look.words)}
+          data-tone={appearance.tone}
+          aria-label={t.frame.chip.label(appearance.words)}
           onClick={() => {
             setOpen(!open);
           }}
         >
-          <Picture size={16} stroke={1.5} aria-hidden />
-          <span>{look.words}</span>
+          <ChipIcon size={16} stroke={1.5} aria-hidden />
+          <span>{appearance.words}</span>
         </UnstyledButton>
       </Popover.Target>
       <Popover.Dropdown p="md">
         {data !== undefined && (
-          <Short
+          <SyncSummary
             status={data}
             close={() => {
               setOpen(false);
@@ -129,7 +129,7 @@ export function SyncChip() {
   );
 }
 
-function Short({ status, close }: { status: SyncStatus; close: () => void }) {
+function SyncSummary({ status, close }: { status: SyncStatus; close: () => void }) {
   const t = useText();
   const navigate = useNavigate();
   const toggle = useToggleOffline();
@@ -141,7 +141,7 @@ function Short({ status, close }: { status: SyncStatus; close: () => void }) {
   return (
     <div className={classes.short} role="group" aria-label={t.frame.short.title}>
       <p>
-        {status.state === 'sharing' && sharesWithNobody(status)
+        {status.state === 'sharing' && hasNoPeers(status)
           ? t.frame.short.saving
           : t.errors.said(status.state, status.sentence)}
       </p>

@@ -10,11 +10,11 @@ afterEach(() => {
   toasts.set([]);
 });
 
-it('follows a new ticket from its preliminary number to the one that stays', async () => {
+it("replaces a new ticket's provisional number with the committed one", async () => {
   let number = '';
   program({ 'GET /tickets/r1': () => ticket({ number, provisional: 'INC-LYO-~7F3A' }) });
   const { client } = await show(<Toasts go={() => {}} />);
-  const say = (told: string) => `${told} was created.`;
+  const say = (shownNumber: string) => `${shownNumber} was created.`;
   act(() => {
     toast({ tone: 'good', sentence: say('INC-LYO-~7F3A'), ticket: { id: 'r1', say } });
   });

@@ -12,21 +12,21 @@ import classes from './toasts.module.css';
 
 const icons = { bad: IconAlertTriangle, good: IconCircleCheck, idle: IconInfoCircle };
 
-/** Messages in the corner; errors stay until they are closed or their page is left. */
+/** Shows the toasts. Errors stay until they are closed or the user leaves the page. */
 export function Toasts({ go }: { go: (path: string) => void }) {
   const shown = useStore(toasts);
   return (
     <Portal>
       <div className={classes.stack} aria-live="polite">
         {shown.map((entry) => (
-          <Message key={entry.id} entry={entry} go={go} />
+          <ToastMessage key={entry.id} entry={entry} go={go} />
         ))}
       </div>
     </Portal>
   );
 }
 
-const places: Partial<Record<Remedy, string>> = {
+const remedyPaths: Partial<Record<Remedy, string>> = {
   sync: '/sync',
   waiting: '/sync?tab=waiting',
   nodes: '/sync?tab=members',
@@ -38,10 +38,13 @@ const places: Partial<Record<Remedy, string>> = {
   check: '/settings',
 };
 
-/** The one button of a fault that says nothing of its own: to where it can be mended, or to hand it on. What is to be tried again is still on the screen. */
-function wayOn(t: Catalogue, entry: Toast, go: (path: string) => void): Toast['action'] {
+/**
+ * Returns the default button of an error toast: a link to where it can be fixed, a copy button, or an acknowledgement. Retrying needs no
+ * button, because the input is still on the screen.
+ */
+function remedyAction(t: Catalogue, entry: Toast, go: (path: string) => void): Toast['action'] {
   const remedy = remedyOf(entry.code ?? '');
-  const place = places[remedy];
+  const place = remedyPaths[remedy];
   if (place !== undefined)
     return {
       label: t.remedies[remedy],
@@ -57,14 +60,15 @@ function wayOn(t: Catalogue, entry: Toast, go: (path: string) => void): Toast['a
   return { label: t.remedies.understood, run: () => {} };
 }
 
-function Message({ entry, go }: { entry: Toast; go: (path: string) => void }) {
+function ToastMessage({ entry, go }: { entry: Toast; go: (path: string) => void }) {
   const t = useText();
-  const Picture = icons[entry.tone];
+  const ToneIcon = icons[entry.tone];
   const fallback = entry.code === 'unreachable' ? t.errors.unreachable : t.errors.unknown;
-  const action = entry.action ?? (entry.tone === 'bad' && entry.code !== undefined ? wayOn(t, entry, go) : undefined);
+  const action =
+    entry.action ?? (entry.tone === 'bad' && entry.code !== undefined ? remedyAction(t, entry, go) : undefined);
   return (
     <div className={classes.toast} data-tone={entry.tone} role={entry.tone === 'bad' ? 'alert' : 'status'}>
-      <Picture size={18} stroke={1.5} aria-hidden />
+      <ToneIcon size={18} stroke={1.5} aria-hidden />
       <div className={classes.text}>
         <div>
           {entry.sentence === '' ? (
@@ -72,7 +76,7 @@ function Message({ entry, go }: { entry: Toast; go: (path: string) => void }) {
           ) : entry.ticket === undefined ? (
             t.errors.said(entry.code ?? '', entry.sentence)
           ) : (
-            <Numbered about={entry.ticket} first={entry.sentence} />
+            <TicketMessage about={entry.ticket} first={entry.sentence} />
           )}
         </div>
         {entry.code !== undefined && entry.code !== '' && (
@@ -80,17 +84,17 @@ function Message({ entry, go }: { entry: Toast; go: (path: string) => void }) {
         )}
       </div>
       {[action, entry.second].map(
-        (way) =>
-          way !== undefined && (
+        (button) =>
+          button !== undefined && (
             <UnstyledButton
-              key={way.label}
+              key={button.label}
               className={classes.action ?? ''}
               onClick={() => {
                 dismissToast(entry.id);
-                way.run();
+                button.run();
               }}
             >
-              {way.label}
+              {button.label}
             </UnstyledButton>
           ),
       )}
@@ -105,8 +109,8 @@ function Message({ entry, go }: { entry: Toast; go: (path: string) => void }) {
   );
 }
 
-/** A sentence about a ticket that follows its number: the preliminary one gives way to the one that stays, mostly while people read. */
-function Numbered({ about, first }: { about: NonNullable<Toast['ticket']>; first: string }) {
+/** A message about a ticket that updates when the provisional number is replaced by the committed one, often while the toast is showing. */
+function TicketMessage({ about, first }: { about: NonNullable<Toast['ticket']>; first: string }) {
   const { data } = useQuery(queries.ticket(about.id));
   return data === undefined ? first : about.say(numberOf(data));
 }

@@ -66,7 +66,7 @@ const stops: readonly { to: string; says: Words }[] = [
   },
 ];
 
-/** Leads from screen to screen. It covers nothing, so that people can try what it tells of. */
+/** A guided tour of the main screens. It is a banner that covers nothing, so that users can try what it describes. */
 export function Tour() {
   const t = useText();
   const language = useLanguage();

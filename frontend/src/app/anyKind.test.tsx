@@ -13,7 +13,7 @@ import { ana, type Asked, field, program, record } from '@test/world';
 import { shownKinds } from './features';
 import { newRouter } from './routes';
 
-/** A kind that nothing in the interface knows of. */
+/** A kind that no feature registers. */
 const hazard: KindDetail = {
   name: 'hazard',
   label: 'Hazard',
@@ -97,13 +97,13 @@ const none: LinkList = { links: [], meanings };
 const pump = { id: 'k2', kind: 'hazard', number: 'HAZ-LYO-00008', provisional: '', title: 'Old pump' };
 const linked: LinkList = { links: [{ as: 'relates_to', label: 'relates to', record: pump }], meanings };
 
-let asked: Asked[];
+let requests: Asked[];
 
 beforeEach(() => {
   vi.spyOn(HTMLElement.prototype, 'clientHeight', 'get').mockReturnValue(600);
   HTMLElement.prototype.scrollTo = () => undefined;
   let links = none;
-  asked = program({
+  requests = program({
     'GET /kinds': { kinds: [hazard] },
     'GET /meta': { sites: [], kinds: [hazard] },
     'GET /me': { person: ana, site: 'LYO', may: {} },
@@ -139,7 +139,7 @@ function open(address: string) {
   return userEvent.setup();
 }
 
-it('has a list that leads to its page, and a place in the sidebar', async () => {
+it('has a list that links to its page, and a sidebar entry', async () => {
   open('/records/hazard');
   const grid = await screen.findByRole('grid', { name: 'Hazards' });
   expect(await within(grid).findByRole('link', { name: 'Flooded cellar', hidden: true })).toHaveAttribute(
@@ -150,7 +150,7 @@ it('has a list that leads to its page, and a place in the sidebar', async () => 
   expect(within(sidebar).getByRole('link', { name: 'Hazards' })).toHaveAttribute('aria-current', 'page');
 });
 
-it('has a page with its number, texts, fields and next steps', async () => {
+it('has a page with its number, texts, fields and transitions', async () => {
   const user = open('/records/hazard/k1');
   expect(await screen.findByRole('heading', { level: 1, name: 'Flooded cellar' })).toBeVisible();
   expect(screen.getByText('HAZ-LYO-00007')).toBeVisible();
@@ -161,7 +161,7 @@ it('has a page with its number, texts, fields and next steps', async () => {
   expect(await screen.findByRole('dialog', { name: 'Accept: what is needed' })).toBeVisible();
 });
 
-it('is linked with another record by keyboard, and apart again', async () => {
+it('can be linked to another record by keyboard, and unlinked', async () => {
   const user = open('/records/hazard/k1');
   await screen.findByText('Not linked with anything');
   await user.keyboard('l');
@@ -173,14 +173,14 @@ it('is linked with another record by keyboard, and apart again', async () => {
   expect(within(links).getByRole('link', { name: /Old pump/ })).toHaveAttribute('href', '/records/hazard/k2');
   await user.click(within(links).getByRole('button', { name: /Remove the link with/ }));
   await screen.findByText('Not linked with anything');
-  const sent = asked.filter((one) => one.method === 'POST' && one.path.includes('/links'));
+  const sent = requests.filter((one) => one.method === 'POST' && one.path.includes('/links'));
   expect(sent.map((one) => [one.path, one.body])).toEqual([
     ['/records/k1/links', { as: 'relates_to', to: 'k2' }],
     ['/records/k1/links/remove', { as: 'relates_to', to: 'k2' }],
   ]);
 });
 
-it('proposes what records of both kinds mostly are to each other', async () => {
+it('preselects the usual link type for the two kinds', async () => {
   meanings[1] = { as: 'caused_by', label: 'is caused by', usualWith: ['hazard'] };
   const user = open('/records/hazard/k1');
   await screen.findByText('Not linked with anything');
@@ -193,7 +193,7 @@ it('proposes what records of both kinds mostly are to each other', async () => {
   });
   await user.click(screen.getByRole('button', { name: 'Link' }));
   await waitFor(() => {
-    expect(asked.find((one) => one.path === '/records/k1/links' && one.method === 'POST')?.body).toEqual({
+    expect(requests.find((one) => one.path === '/records/k1/links' && one.method === 'POST')?.body).toEqual({
       as: 'caused_by',
       to: 'k2',
     });
@@ -205,29 +205,29 @@ it('has a form that asks for what it requires', async () => {
   await user.type(await screen.findByRole('textbox', { name: /^Title/ }), 'Flooded cellar');
   await user.click(screen.getByRole('button', { name: 'Create' }));
   expect(await screen.findByText('Exposure is required.')).toBeVisible();
-  expect(asked.some((one) => one.path === '/records/hazard')).toBe(false);
+  expect(requests.some((one) => one.path === '/records/hazard')).toBe(false);
   await user.click(screen.getByRole('combobox', { name: /^Exposure/ }));
   await user.click(await screen.findByRole('option', { name: 'High' }));
   await user.click(screen.getByRole('button', { name: 'Create' }));
   await screen.findByRole('heading', { level: 1, name: 'Flooded cellar' });
-  expect(asked.find((one) => one.path === '/records/hazard')?.body).toMatchObject({
+  expect(requests.find((one) => one.path === '/records/hazard')?.body).toMatchObject({
     fields: { title: 'Flooded cellar', exposure: 'high' },
   });
 });
 
-it('has a form that a template fills in advance', async () => {
+it('has a form that a template prefills', async () => {
   const user = open('/records/hazard/new');
   await user.click(await screen.findByRole('combobox', { name: 'Template' }));
   await user.click(await screen.findByRole('option', { name: 'Water damage' }));
   expect(screen.getByRole('textbox', { name: /^Title/ })).toHaveValue('Flooded cellar');
   await user.click(screen.getByRole('button', { name: 'Create' }));
   await screen.findByRole('heading', { level: 1, name: 'Flooded cellar' });
-  expect(asked.find((one) => one.path === '/records/hazard')?.body).toMatchObject({
+  expect(requests.find((one) => one.path === '/records/hazard')?.body).toMatchObject({
     fields: { title: 'Flooded cellar', exposure: 'high' },
   });
 });
 
-it('is in the palette: its list, and a new one', async () => {
+it('offers its list and its form in the palette', async () => {
   const user = open('/records/hazard');
   await screen.findByRole('grid', { name: 'Hazards' });
   await user.keyboard('{Control>}k{/Control}');

@@ -4,23 +4,23 @@ import { textsIn } from '@/lib/i18n';
 import { chosenColumns, columnsOf, gridOf, smallList } from '@/records/list/columns';
 import { places, screens, shownKinds } from './features';
 
-const twice = (all: readonly string[]) => all.filter((one, i) => all.indexOf(one) !== i);
+const duplicates = (all: readonly string[]) => all.filter((one, i) => all.indexOf(one) !== i);
 
-it('no two features claim the same address, key or kind', () => {
-  expect(twice(screens.map((screen) => screen.path))).toEqual([]);
-  expect(twice(places.flatMap((place) => place.key ?? []))).toEqual([]);
-  expect(twice(shownKinds.map((one) => one.kind))).toEqual([]);
+it('no two features register the same route, key or kind', () => {
+  expect(duplicates(screens.map((screen) => screen.path))).toEqual([]);
+  expect(duplicates(places.flatMap((place) => place.key ?? []))).toEqual([]);
+  expect(duplicates(shownKinds.map((one) => one.kind))).toEqual([]);
 });
 
-it('every place, list, page and form that a feature names has a screen', () => {
+it('every navigation entry, list, page and form has a screen', () => {
   const paths = screens.map((screen) => screen.path);
-  const led = [
+  const targets = [
     ...places.map((place) => place.to),
     ...shownKinds.flatMap((one) => [one.list.to, one.page, one.form?.to ?? one.list.to]),
   ];
   const fits = (address: string) => (path: string) =>
     new RegExp(`^${path.replaceAll(/\$\w+/g, '[^/]+')}$`).test(address);
-  expect(led.filter((address) => !paths.some(fits(address)))).toEqual([]);
+  expect(targets.filter((address) => !paths.some(fits(address)))).toEqual([]);
 });
 
 const longWords = 'What somebody wrote down at length, with more words than any column has room for';
@@ -30,7 +30,7 @@ it.each(
     .filter((one) => one.columns !== undefined)
     .flatMap((one) => (['en', 'de'] as const).map((language) => [one.kind, language, one] as const)),
 )(
-  'the list of every %s (%s) fits into a small window without scrolling sideways, and heads its records by what their form calls it',
+  'the %s list (%s) fits a small window without horizontal scrolling and labels its title column like the form',
   (_, language, { kind, columns: names = [] }) => {
     const detail = {
       name: kind,

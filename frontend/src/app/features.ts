@@ -32,9 +32,9 @@ import type { Feature } from '@/records/feature';
 import { otherScreens } from '@/records/page/screens';
 
 /**
- * All features, in the order of the sidebar. Routes, sidebar, New menu, palette, shortcuts, links between records and the import's list of kinds follow from
- * their descriptions, so a new screen costs its folder and a line here. Kinds that no feature shows have
- * their list, page and form without one.
+ * All features, in sidebar order. Routes, the sidebar, the New menu, the palette, shortcuts, record links and the importable kinds are
+ * derived from them, so a new screen only needs its folder and a line here. Kinds that no feature registers get the generic list, page and
+ * form.
  */
 export const features: readonly Feature[] = [
   work,

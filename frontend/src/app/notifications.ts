@@ -10,7 +10,10 @@ import { untold } from './slaNotifications';
 
 const dayMs = 86_400_000;
 
-/** Tells the person once of what concerns them, on the ways that they chose. What quiet hours held back comes together when they end. */
+/**
+ * Delivers each notification once, on the channels that the user chose. Those held back during quiet hours are combined when the quiet
+ * hours end.
+ */
 export function useNotifications(): void {
   const words = useText().notifications;
   const navigate = useNavigate();
@@ -23,16 +26,16 @@ export function useNotifications(): void {
       Date.now(),
       dayMs,
     ).sort((a, b) => Number(b.occasion === 'call_out') - Number(a.occasion === 'call_out'));
-    for (const way of ['window', 'system']) {
+    for (const channel of ['window', 'system']) {
       const [first, ...others] = fresh.filter(
-        ({ occasion }) => data.wishes.off?.includes(`${way}:${occasion}`) !== true,
+        ({ occasion }) => data.wishes.off?.includes(`${channel}:${occasion}`) !== true,
       );
       if (first === undefined) continue;
       const title = [words.occasions[first.occasion], first.by, others.length > 0 && words.several(others.length + 1)]
         .filter(Boolean)
         .join(' · ');
       const to = pathOf(first.record);
-      if (way === 'system') notify(first.id, title, first.record.title);
+      if (channel === 'system') notify(first.id, title, first.record.title);
       else if (others.length > 0 || location.pathname !== to)
         toast({
           tone: 'idle',

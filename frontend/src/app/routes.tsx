@@ -10,15 +10,15 @@ import { Crashed, NotFound } from './ErrorScreen';
 
 const root = createRootRoute({ component: Frame, notFoundComponent: NotFound, errorComponent: Crashed });
 
-const loose = (search: Record<string, unknown>): Record<string, unknown> => search;
+const acceptAnySearch = (search: Record<string, unknown>): Record<string, unknown> => search;
 
-/** A screen at its address. Another record at the same address is another screen, so that nothing typed or opened goes over to it. */
-function routeOf({ path, show: Show }: Screen) {
+/** Creates the route of a screen. The screen is keyed by its path parameters, so that no state carries over from one record to the next. */
+function createScreenRoute({ path, show: Show }: Screen) {
   const route = createRoute({
     getParentRoute: () => root,
     path,
-    validateSearch: loose,
-    component: function Shown() {
+    validateSearch: acceptAnySearch,
+    component: function RouteScreen() {
       const navigate = useNavigate();
       const params: Readonly<Record<string, string>> = route.useParams();
       const search: SearchParams = route.useSearch();
@@ -42,17 +42,17 @@ const home = createRoute({
     throw redirect({ to: '/my-work' });
   },
 });
-const anyOther = createRoute({
+const indexHtml = createRoute({
   getParentRoute: () => root,
   path: '/index.html',
   component: () => <Navigate to="/my-work" />,
 });
 
-const byNumber = routeOf({ path: '/open/$number', show: ByNumber });
+const byNumber = createScreenRoute({ path: '/open/$number', show: ByNumber });
 
-const tree = root.addChildren([home, anyOther, byNumber, ...screens.map(routeOf)]);
+const tree = root.addChildren([home, indexHtml, byNumber, ...screens.map(createScreenRoute)]);
 
-/** The screens by their address. */
+/** Creates the app's router. */
 export function newRouter() {
   const router = createRouter({
     routeTree: tree,

@@ -11,7 +11,7 @@ const at = (id: string, when: string): ClockNotice => ({
   at: when,
 });
 
-it('tells each step of a clock once, and none that is long past', () => {
+it('delivers each SLA notification once and skips old ones', () => {
   const now = Date.parse('2027-01-04T10:00:00Z');
   const notices = [at('a', '2027-01-04T09:50:00Z'), at('b', '2027-01-03T09:50:00Z')];
   expect(untold(notices, now).map(({ id }) => id)).toEqual(['a']);

@@ -8,27 +8,28 @@ import { useText } from '@/state/language';
 import { toast } from '@/state/toasts';
 import { connectionQueries } from '@/bridge/connections';
 
-const toldKey = 'told-clocks';
-const toldMax = 500;
-/** What is older stands in My work; nobody is called for it any more. */
-const newsMs = 60 * 60_000;
+const deliveredKey = 'told-clocks';
+const maxDelivered = 500;
+/** Older notifications are not delivered. They remain visible in My work. */
+const maxAgeMs = 60 * 60_000;
 
 const isList = (value: unknown): value is string[] =>
   Array.isArray(value) && value.every((one) => typeof one === 'string');
 
-/** Those that nobody was told of on this computer, in whichever tab; from now on they count as told. */
+/** Returns the recent notifications that no tab on this computer has delivered yet, and marks them as delivered. */
 export function untold<T extends Pick<ClockNotice, 'id' | 'at'>>(
   notices: readonly T[],
   now: number,
-  withinMs = newsMs,
+  withinMs = maxAgeMs,
 ): T[] {
-  const told = readStoredJson(toldKey, isList) ?? [];
-  const fresh = notices.filter(({ id, at }) => !told.includes(id) && now - new Date(at).getTime() < withinMs);
-  if (fresh.length > 0) writeStoredJson(toldKey, [...told, ...fresh.map(({ id }) => id)].slice(-toldMax));
+  const delivered = readStoredJson(deliveredKey, isList) ?? [];
+  const fresh = notices.filter(({ id, at }) => !delivered.includes(id) && now - new Date(at).getTime() < withinMs);
+  if (fresh.length > 0)
+    writeStoredJson(deliveredKey, [...delivered, ...fresh.map(({ id }) => id)].slice(-maxDelivered));
   return fresh;
 }
 
-/** Tells the person once, wherever they are, when the clock of a ticket of theirs comes to a step. My work keeps showing it. */
+/** Notifies the user once, on any screen, when the SLA of one of their tickets reaches a threshold. My work keeps showing it. */
 export function useClockNotices(): void {
   const t = useText();
   const notices = useQuery(queries.slaNotifications()).data;

@@ -3,7 +3,7 @@ import { useEffect } from 'react';
 import { onWindowEvent, takeDeepLink } from '@/bridge/window';
 import { toastError } from '@/state/toasts';
 
-/** Goes where the link leads with which the program was started, at first or once more. */
+/** Navigates to the deep link with which the app was launched, both at startup and on later launches. */
 export function useLinks(): void {
   const navigate = useNavigate();
   useEffect(() => {

@@ -5,7 +5,7 @@ import { keys } from '@/bridge/keys';
 import { queries } from '@/bridge/queries';
 import { toastError } from '@/state/toasts';
 
-/** Stops sharing, or takes it up again. */
+/** Returns a function that pauses or resumes sync. */
 export function useToggleOffline(): () => void {
   const client = useQueryClient();
   const { data } = useQuery(queries.sync());

@@ -1,9 +1,9 @@
-const stepBytes = 0x8000;
+const chunkBytes = 0x8000;
 
-/** Bytes as base64, in steps that no argument limit cuts short. */
+/** Encodes bytes as base64, in chunks to stay below the engine's argument limit. */
 export function toBase64(bytes: Uint8Array): string {
   let text = '';
-  for (let at = 0; at < bytes.length; at += stepBytes)
-    text += String.fromCharCode(...bytes.subarray(at, at + stepBytes));
+  for (let at = 0; at < bytes.length; at += chunkBytes)
+    text += String.fromCharCode(...bytes.subarray(at, at + chunkBytes));
   return btoa(text);
 }

@@ -1,4 +1,4 @@
-/** Gathers what arrives within `delayMs` and hands it on together. `close` drops what waits. */
+/** Collects the items added within `delayMs` and flushes them together. `close` discards pending items. */
 export function burst<T>(delayMs: number, flush: (items: T[]) => void): { add(item: T): void; close(): void } {
   let items: T[] = [];
   let timer: ReturnType<typeof setTimeout> | null = null;

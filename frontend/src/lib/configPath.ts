@@ -1,6 +1,9 @@
 const folders = /^(?:[a-z0-9_-]+\/)*/;
 
-/** The path of a file as somebody typed it: "replies/Ask back" is replies/ask-back.yaml. Life cycles of kinds beside the tickets have a folder of their own. */
+/**
+ * Normalises a typed configuration path: "replies/Ask back" becomes replies/ask-back.yaml. Workflows of kinds other than tickets go in
+ * workflows/kinds/.
+ */
 export function configPath(typed: string): string {
   const path = typed
     .trim()

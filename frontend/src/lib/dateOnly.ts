@@ -13,10 +13,10 @@ export function dayStoredAs(stored: Date): string {
   return new Date(stored.getTime() + lead * hourMs).toISOString().slice(0, 10);
 }
 
-/** The start of that day at the site, for the functions that format and compare instants. */
+/** Converts a stored date-only value to the start of that day at the site, for functions that format and compare instants. */
 export const dayMeant = (stored: Date): Date => startOfDay(dayStoredAs(stored));
 
-/** A day as RFC 3339 text with the site's offset, for operations that take an instant. The program reads the date written in it. */
+/** Formats a day as RFC 3339 with the site's offset, for operations that take an instant. The server reads the date part. */
 export function storedDay(day: string): string {
   const offset = offsetAt(startOfDay(day).getTime());
   return `${day}T00:00:00${offset < 0 ? '-' : '+'}${new Date(Math.abs(offset)).toISOString().slice(11, 16)}`;

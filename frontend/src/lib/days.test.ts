@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { dayOf, isDay, mondayOf, onDay, plusDays, plusMonths, shownDays } from './days';
 
-it('counts days over months, leap years and changes of the clock', () => {
+it('adds days across months, leap years and daylight saving changes', () => {
   expect(plusDays('2028-02-28', 2)).toBe('2028-03-01');
   expect(plusDays('2026-03-29', 1)).toBe('2026-03-30');
   expect(plusMonths('2026-12-31', 1)).toBe('2027-01-01');
@@ -21,6 +21,6 @@ it('keeps the time of day when something moves to another day', () => {
   expect([dayOf(moved), moved.getHours(), moved.getMinutes()]).toEqual(['2026-03-29', 14, 30]);
 });
 
-it('knows a day from other texts', () => {
+it('recognises valid days', () => {
   expect(['2026-02-28', '2026-02-30', 'today', '2026-2-1'].map(isDay)).toEqual([true, false, false, false]);
 });

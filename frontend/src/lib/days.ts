@@ -1,4 +1,4 @@
-/** Days as "2026-12-01": plain dates, to which no zone and no hour belongs. */
+/** Calendar days as strings like "2026-12-01", without a time or time zone. */
 
 import { instantOnClock, wallClock } from './zone';
 
@@ -21,7 +21,7 @@ export const startOfDay = (day: string): Date => instantOnClock(asUtc(day));
 
 export const plusDays = (day: string, days: number): string => toDay(new Date(asUtc(day).getTime() + days * dayMs));
 
-/** The first day of the month that lies some months away. */
+/** Returns the first day of the month that is `months` after the day's month. */
 export function plusMonths(day: string, months: number): string {
   const at = asUtc(day);
   return toDay(new Date(Date.UTC(at.getUTCFullYear(), at.getUTCMonth() + months, 1)));
@@ -30,7 +30,7 @@ export function plusMonths(day: string, months: number): string {
 /** The Monday of a day's week. */
 export const mondayOf = (day: string): string => plusDays(day, -((asUtc(day).getUTCDay() + 6) % 7));
 
-/** The days that a calendar shows for a month, whole weeks, or for a week. */
+/** Returns the range of days that a calendar shows: one week, or the whole weeks that cover a month. */
 export function shownDays(day: string, span: 'month' | 'week'): { first: string; count: number } {
   if (span === 'week') return { first: mondayOf(day), count: 7 };
   const first = mondayOf(plusMonths(day, 0));
@@ -38,11 +38,11 @@ export function shownDays(day: string, span: 'month' | 'week'): { first: string;
   return { first, count: weeks * 7 };
 }
 
-/** The same time of day on another day, as the site's clocks show it. */
+/** Moves an instant to another day, keeping its time of day in the site's zone. */
 export function onDay(at: Date, day: string): Date {
   return instantOnClock(new Date(day + wallClock(at).toISOString().slice(10)));
 }
 
-/** A day in words. */
+/** Formats a calendar day with the given Intl options. */
 export const dayWords = (day: string, language: string, options: Intl.DateTimeFormatOptions): string =>
   asUtc(day).toLocaleDateString(language, { ...options, timeZone: 'UTC' });

@@ -5,8 +5,8 @@ const lines = (text: string): DiffedLine[] =>
   text.split('\n').map((line) => ({ op: line.slice(0, 1) as DiffedLine['op'], text: line.slice(1) }));
 const kept = (n: number) => Array.from({ length: n }, (_, i) => ` line ${String(i)}`).join('\n');
 
-describe('beside', () => {
-  it('puts what was removed beside what was added in its place', () => {
+describe('pairLines', () => {
+  it('pairs removed lines with the lines that replace them', () => {
     const pairs = beside(lines(' a\n-b\n-c\n+B\n d\n+e'));
     expect(pairs.map(({ left, right }) => [left?.text, right?.text])).toEqual([
       ['a', 'a'],
@@ -16,13 +16,13 @@ describe('beside', () => {
       [undefined, 'e'],
     ]);
   });
-  it('gives nothing for nothing', () => {
+  it('returns no pairs for an empty diff', () => {
     expect(beside([])).toEqual([]);
   });
 });
 
-describe('stretches', () => {
-  it('folds what is far from a change and loses no line', () => {
+describe('splitIntoHunks', () => {
+  it('folds lines far from a difference and loses none', () => {
     const all = lines(`${kept(10)}\n-x\n+y\n${kept(12)}`);
     const cut = stretches(all);
     expect(cut.map((one) => [one.folded, one.lines.length])).toEqual([
@@ -32,18 +32,18 @@ describe('stretches', () => {
     ]);
     expect(cut.flatMap((one) => one.lines)).toEqual(all);
   });
-  it('shows what is too short to be worth folding', () => {
+  it('does not fold short runs', () => {
     expect(stretches(lines(`${kept(5)}\n+x`)).every((one) => !one.folded)).toBe(true);
   });
 });
 
-describe('tally', () => {
+describe('countDiffLines', () => {
   it('counts both sides', () => {
     expect(tally(lines('-a\n+b\n+c\n d'))).toEqual({ added: 2, removed: 1 });
   });
 });
 
-describe('toldApart', () => {
+describe('distinguishingLabels', () => {
   const [start, end] = ['The printer on the second floor prints ', ' pages since this morning'];
   it.each([
     ['short texts stay whole', ['High', 'Low'], ['High', 'Low']],

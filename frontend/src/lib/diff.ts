@@ -1,6 +1,6 @@
 import { shortened } from './truncate';
 
-/** A line of a difference: kept, added or removed, with its number on each side that has it. */
+/** One line of a diff: unchanged, added or removed, with its line number on each side that has it. */
 export interface DiffedLine {
   op: ' ' | '+' | '-';
   old?: number;
@@ -13,7 +13,7 @@ export interface Pair<L> {
   right: L | null;
 }
 
-/** Lines of two versions beside each other: what was removed stands beside what was added in its place. */
+/** Arranges a diff side by side, pairing removed lines with the lines that replace them. */
 export function beside<L extends DiffedLine>(lines: readonly L[]): Pair<L>[] {
   const pairs: Pair<L>[] = [];
   let removed: L[] = [];
@@ -37,14 +37,14 @@ export function beside<L extends DiffedLine>(lines: readonly L[]): Pair<L>[] {
 }
 
 export interface Stretch<L> {
-  /** far from any change, and long enough to be worth folding */
+  /** the lines are unchanged, far from any difference and numerous enough to fold */
   folded: boolean;
   lines: L[];
 }
 
 const foldMin = 4;
 
-/** Cuts a difference into what is near a change, within `context` lines, and the kept lines between, which may be folded. */
+/** Splits a diff into hunks within `context` lines of a difference and the unchanged runs between them, which may be folded. */
 export function stretches<L extends DiffedLine>(lines: readonly L[], context = 3): Stretch<L>[] {
   const near = new Set<number>();
   lines.forEach((line, i) => {
@@ -66,17 +66,17 @@ export function tally(lines: readonly DiffedLine[]): { added: number; removed: n
   return { added: lines.filter((one) => one.op === '+').length, removed: lines.filter((one) => one.op === '-').length };
 }
 
-function commonStart(parts: readonly (readonly string[])[]): number {
+function commonPrefixLength(parts: readonly (readonly string[])[]): number {
   const [first = []] = parts;
   const end = first.findIndex((part, i) => parts.some((one) => one[i] !== part));
   return end < 0 ? first.length : end;
 }
 
-/** Texts without what they all begin and end with; each keeps at least one part, so that it says something. */
-function middles(parts: readonly (readonly string[])[], max: number): string[] {
+/** Removes the common prefix and suffix of several texts, leaving each at least one part. */
+function trimCommonAffixes(parts: readonly (readonly string[])[], max: number): string[] {
   const shortest = Math.min(...parts.map((one) => one.length));
-  const start = Math.max(0, Math.min(commonStart(parts), shortest - 1));
-  const end = Math.min(commonStart(parts.map((one) => [...one].reverse())), shortest - 1 - start);
+  const start = Math.max(0, Math.min(commonPrefixLength(parts), shortest - 1));
+  const end = Math.min(commonPrefixLength(parts.map((one) => [...one].reverse())), shortest - 1 - start);
   return parts.map((one) => {
     const middle = one
       .slice(start, one.length - end)
@@ -86,17 +86,17 @@ function middles(parts: readonly (readonly string[])[], max: number): string[] {
   });
 }
 
-/** Short names for different texts: the texts where all are short, else what differs between them. */
+/** Returns short labels that tell texts apart: the texts themselves if all are short, otherwise the parts that differ. */
 export function toldApart(texts: readonly string[], max: number): string[] {
   const whole = texts.map((text) => shortened(text, max));
   if (whole.every((text, i) => text === texts[i])) return whole;
-  const byWords = middles(
+  const byWords = trimCommonAffixes(
     texts.map((text) => text.split(/(?<=\s)(?=\S)/)),
     max,
   );
   if (new Set(byWords).size === new Set(texts).size) return byWords;
   const letters = new Intl.Segmenter(undefined, { granularity: 'grapheme' });
-  return middles(
+  return trimCommonAffixes(
     texts.map((text) => [...letters.segment(text)].map((one) => one.segment)),
     max,
   );

@@ -1,2 +1,2 @@
-/** Whether the program says of a value that it was removed for good. */
+/** Reports whether a value is the server's placeholder for erased content. */
 export const wasRemoved = (value: unknown): boolean => value === '[removed]';

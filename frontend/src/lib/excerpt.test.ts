@@ -7,6 +7,6 @@ it.each([
   ['Please restart the computer.\n\nBen', 'Please restart the computer. Ben'],
   ['Hello Ana,', 'Hello Ana,'],
   ['', ''],
-])('says of %j: %j', (letter, gist) => {
+])('excerpts %j as %j', (letter, gist) => {
   expect(gistOf(letter)).toBe(gist);
 });

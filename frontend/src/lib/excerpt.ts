@@ -1,8 +1,8 @@
 const salutationMax = 60;
 
-/** What a letter says in one line: without its salutation, which is the same in all of them. */
-export function gistOf(letter: string): string {
-  const paragraphs = letter
+/** Returns a message as one line without its salutation, which is the same in every message. */
+export function gistOf(message: string): string {
+  const paragraphs = message
     .split(/\n\s*\n/)
     .map((one) => one.replace(/\s+/g, ' ').trim())
     .filter((one) => one !== '');

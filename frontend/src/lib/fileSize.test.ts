@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { fileShare, fileSize, screenshotName } from './fileSize';
 
-describe('fileSize', () => {
+describe('formatFileSize', () => {
   it.each([
     [0, '0 B'],
     [812, '812 B'],
@@ -12,12 +12,12 @@ describe('fileSize', () => {
   ])('%i bytes', (bytes, text) => {
     expect(fileSize(bytes, 'en')).toBe(text);
   });
-  it('is written as the language writes numbers', () => {
+  it("uses the language's number format", () => {
     expect(fileSize(2_140_000, 'de')).toBe('2,1 MB');
   });
 });
 
-describe('fileShare', () => {
+describe('formatFileProgress', () => {
   it.each([
     [2_100_000, 8_000_000, ['2.1', '8 MB']],
     [0, 812, ['0', '812 B']],
@@ -28,7 +28,7 @@ describe('fileShare', () => {
 });
 
 describe('screenshotName', () => {
-  it('says when it was taken', () => {
+  it('contains the date and time', () => {
     expect(screenshotName('Screenshot', new Date(2026, 2, 10, 9, 5, 7), 'image/png')).toBe(
       'Screenshot 2026-03-10 09.05.07.png',
     );

@@ -1,6 +1,6 @@
 const units = ['B', 'kB', 'MB', 'GB'] as const;
 
-/** A size as people say it: 812 B, 2.1 MB, 200 MB. */
+/** Formats a size in decimal units: 812 B, 2.1 MB, 200 MB. */
 export function fileSize(bytes: number, language: string): string {
   const step = Math.min(units.length - 1, bytes < 1 ? 0 : Math.floor(Math.log10(bytes) / 3));
   const amount = bytes / 1000 ** step;
@@ -8,7 +8,7 @@ export function fileSize(bytes: number, language: string): string {
   return `${amount.toLocaleString(language, { maximumFractionDigits: digits, minimumFractionDigits: 0 })} ${units[step] ?? 'B'}`;
 }
 
-/** How much of a file is here, in the unit of the whole: 2.1 of 8 MB. Gives the part and the whole. */
+/** Formats the two halves of "2.1 of 8 MB", both in the unit of the total. */
 export function fileShare(part: number, whole: number, language: string): [part: string, whole: string] {
   const text = fileSize(whole, language);
   const unit = text.slice(text.lastIndexOf(' ') + 1);
@@ -19,7 +19,7 @@ export function fileShare(part: number, whole: number, language: string): [part:
   return [(part / 1000 ** step).toLocaleString(language, { maximumFractionDigits: step > 0 ? 1 : 0 }), text];
 }
 
-/** What a pasted picture is called: its own name says nothing. */
+/** Builds a timestamped file name for a pasted image, whose own name is meaningless. */
 export function screenshotName(word: string, at: Date, type: string): string {
   const two = (n: number) => String(n).padStart(2, '0');
   const day = `${String(at.getFullYear())}-${two(at.getMonth() + 1)}-${two(at.getDate())}`;

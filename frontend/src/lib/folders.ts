@@ -1,4 +1,4 @@
-/** Things by the folder of their path, in the order in which folders first appear; "" holds those without one. */
+/** Groups files by folder, in order of first appearance. Files without a folder are under "". */
 export function byFolder<T extends { path: string }>(files: readonly T[]): Map<string, T[]> {
   const found = new Map<string, T[]>();
   for (const file of files) {

@@ -1,4 +1,4 @@
-/** Runs of neighbours that have the same key, in order. */
+/** Groups consecutive items that have the same key. */
 export function groupRuns<T>(items: readonly T[], keyOf: (item: T) => string): T[][] {
   const runs: T[][] = [];
   let last = '';

@@ -29,7 +29,7 @@ describe('outdent', () => {
   });
 });
 
-describe('startOfLine', () => {
+describe('lineRange', () => {
   it.each([
     [1, [0, 3]],
     [2, [4, 7]],

@@ -9,7 +9,7 @@ export interface TextEdit {
 
 const step = '  ';
 
-/** Where a line, counted from 1, begins and ends. A line beyond the last is the last. */
+/** Returns the start and end offsets of a line, counted from 1. Numbers past the end select the last line. */
 export function startOfLine(text: string, line: number): [number, number] {
   const lines = text.split('\n');
   const at = Math.max(0, Math.min(line - 1, lines.length - 1));
@@ -23,7 +23,7 @@ function wholeLines(text: string, start: number, end: number): [number, number] 
   return [from, next < 0 ? text.length : next];
 }
 
-/** Spaces at the cursor, or in front of every line that the selection touches. */
+/** Inserts two spaces at the cursor, or before every line that the selection touches. */
 export function indent(text: string, start: number, end: number): TextEdit {
   if (start === end) return { from: start, to: end, text: step, select: [start + step.length, start + step.length] };
   const [from, to] = wholeLines(text, start, end);
@@ -35,7 +35,7 @@ export function indent(text: string, start: number, end: number): TextEdit {
   return { from, to, text: changed, select: [from, from + changed.length] };
 }
 
-/** Takes up to two spaces from the front of every line that the selection, or the cursor, touches. */
+/** Removes up to two leading spaces from every line that the selection or cursor touches. */
 export function outdent(text: string, start: number, end: number): TextEdit {
   const [from, to] = wholeLines(text, start, end);
   const before = text.slice(from, to);

@@ -22,7 +22,7 @@ describe('newId', () => {
   });
 });
 
-describe('burst', () => {
+describe('createBatcher', () => {
   beforeEach(() => {
     vi.useFakeTimers();
   });
@@ -30,7 +30,7 @@ describe('burst', () => {
     vi.useRealTimers();
   });
 
-  it('hands on together what comes within the delay', () => {
+  it('flushes the items added within the delay together', () => {
     const seen: number[][] = [];
     const gather = burst<number>(30, (items) => {
       seen.push(items);
@@ -45,7 +45,7 @@ describe('burst', () => {
     expect(seen).toEqual([[1, 2], [3]]);
   });
 
-  it('drops what waits when closed', () => {
+  it('discards pending items when closed', () => {
     const flush = vi.fn();
     const gather = burst<number>(30, flush);
     gather.add(1);
@@ -56,7 +56,7 @@ describe('burst', () => {
 });
 
 describe('storage', () => {
-  it('keeps, lists and forgets', () => {
+  it('stores, lists and deletes values', () => {
     writeStoredJson('draft:a', { text: 'x' });
     writeStored('draft:b', 'y');
     expect(storedKeys('draft:').sort()).toEqual(['draft:a', 'draft:b']);
@@ -64,7 +64,7 @@ describe('storage', () => {
     expect(readStored('draft:b')).toBeNull();
   });
 
-  it('counts what it does not recognise as absent', () => {
+  it('treats invalid values as absent', () => {
     const isNumber = (value: unknown): value is number => typeof value === 'number';
     writeStored('n', 'no json');
     expect(readStoredJson('n', isNumber)).toBeNull();
@@ -83,7 +83,7 @@ describe('storage', () => {
 });
 
 describe('createStore', () => {
-  it('tells listeners of changes only', () => {
+  it('notifies listeners only when the value changes', () => {
     const store = createStore(1);
     const listener = vi.fn();
     const stop = store.subscribe(listener);
@@ -116,7 +116,7 @@ describe('small helpers', () => {
     ]);
   });
 
-  it('writes base64 of any bytes, beyond what one call takes', () => {
+  it('encodes base64 for input larger than one chunk', () => {
     const bytes = Uint8Array.from({ length: 100_000 }, (_, i) => i % 256);
     expect(Buffer.from(toBase64(bytes), 'base64').equals(Buffer.from(bytes))).toBe(true);
     expect(toBase64(new Uint8Array())).toBe('');

@@ -3,7 +3,7 @@ import { dayMeant } from './dateOnly';
 import { amountText, parseAmount } from './money';
 import { dayText, namedDay } from './time';
 
-it('writes amounts as people of the language do', () => {
+it('formats amounts for the language', () => {
   const plain = (text: string) => text.replaceAll('\u00a0', ' ');
   expect(plain(amountText(124900, 'en'))).toBe('1,249.00');
   expect(plain(amountText(124900, 'de'))).toBe('1.249,00');
@@ -48,7 +48,7 @@ it('reads back every amount that it writes', () => {
       expect(parseAmount(amountText(cents, language), language)).toBe(cents);
 });
 
-it('reads a midnight of another zone as the day that was meant', () => {
+it('reads midnight in another zone as the intended day', () => {
   const midnight = new Date(2026, 11, 31);
   for (const hours of [-13, -1, 0, 1, 10]) {
     const elsewhere = new Date(Date.UTC(2026, 11, 31) + hours * 3_600_000);

@@ -3,7 +3,7 @@ import { parseNumber } from './numbers';
 /** Money is stored in hundredths of the currency's unit. */
 export const moneyScale = 100;
 
-/** An amount as people of the language write it: 1,249.00 or 1.249,00, with the currency where there is one. */
+/** Formats an amount in hundredths for a language, such as 1,249.00 or 1.249,00, with the currency if one is given. */
 export function amountText(cents: number, language: string, currency = ''): string {
   const options = { minimumFractionDigits: 2, maximumFractionDigits: 2 };
   const amount = cents / moneyScale;

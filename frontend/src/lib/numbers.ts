@@ -5,7 +5,7 @@ const decimalSeparatorOf = (language: string): string =>
   new Intl.NumberFormat(language).formatToParts(1.5).find((part) => part.type === 'decimal')?.value ?? '.';
 
 /** Reads digits with a given decimal separator. The other one, a space or an apostrophe may separate thousands. */
-function read(text: string, decimalSeparator: string): { whole: string; fraction: string } | null {
+function splitDecimal(text: string, decimalSeparator: string): { whole: string; fraction: string } | null {
   const [whole = '', fraction = '', ...more] = text.split(decimalSeparator);
   const grouped = /^[1-9]\d{0,2}([.,\s'’])\d{3}(\1\d{3})*$/.test(whole);
   if (more.length > 0 || !(grouped || /^\d*$/.test(whole)) || !/^\d*$/.test(fraction)) return null;
@@ -20,7 +20,7 @@ function read(text: string, decimalSeparator: string): { whole: string; fraction
 export function parseNumber(typed: string, language: string, decimals: number): number | null {
   const [, minus, text = ''] = /^(?:\+|([-−]))?\s*(.*)$/s.exec(typed.trim()) ?? [];
   const own = decimalSeparatorOf(language);
-  const parts = read(text, own) ?? read(text, own === '.' ? ',' : '.');
+  const parts = splitDecimal(text, own) ?? splitDecimal(text, own === '.' ? ',' : '.');
   if (parts === null) return null;
   const mayBeThousands = /^[1-9]\d{0,2}[.,]\d{3}$/.test(text) && parts.fraction.length > decimals;
   const fraction = parts.fraction.replace(/0+$/, '');

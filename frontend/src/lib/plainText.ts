@@ -1,5 +1,5 @@
-const marks: readonly [RegExp, string][] = [
-  [/^[ \t]*(`{3,}|~{3,}).*$/gm, ''], // the lines round a block of code
+const markupRules: readonly [RegExp, string][] = [
+  [/^[ \t]*(`{3,}|~{3,}).*$/gm, ''], // code fences
   [/^[ \t]*(?:#{1,6}|>)[ \t]+/gm, ''],
   [/^[ \t]*[-*+][ \t]+(?:\[[ xX]\][ \t]+)?/gm, '• '],
   [/!?\[([^\]\n]*)\]\([^)\s]*(?:[ \t]+"[^"\n]*")?\)/g, '$1'],
@@ -14,12 +14,12 @@ const escapeOrCode = /^```[^]*?^```|`[^`\n]+`|\\([!-/:-@[-`{-~])/gm;
 /** While markup is removed, escaped characters are moved to the private use area, where no rule matches them. */
 const placeholders = 0xe000;
 
-/** Markdown as the words that people read, for a place that shows a line of it. */
+/** Strips Markdown syntax and returns the text on one line. */
 export function unmarked(markdown: string): string {
   const hidden = markdown.replace(escapeOrCode, (match, character?: string) =>
     character === undefined ? match : String.fromCharCode(placeholders + character.charCodeAt(0)),
   );
-  return marks
+  return markupRules
     .reduce((text, [mark, words]) => text.replace(mark, words), hidden)
     .replace(/[\ue021-\ue07e]/g, (placeholder) => String.fromCharCode(placeholder.charCodeAt(0) - placeholders))
     .replace(/\s+/g, ' ')

@@ -11,7 +11,7 @@ import {
 } from './recordQuery';
 import { formatSearch, parseSearch } from './search';
 
-it('comes back whole from an address, also what only some lists have', () => {
+it('survives a round trip through the URL, including optional parameters', () => {
   const query = readRecordQuery({
     view: 'all',
     filter: ['vendor:acme', 'due:2026-12-01..2026-12-31', 'broken'],
@@ -26,7 +26,7 @@ it('comes back whole from an address, also what only some lists have', () => {
   expect(recordRequest(query)['filter']).toEqual(['vendor:acme', 'due:2026-12-01..2026-12-31']);
 });
 
-it('is a saved view as it was saved until something in it differs, wherever somebody looks', () => {
+it('equals a saved view until it is modified, regardless of the calendar position', () => {
   const saved = readRecordQuery({ filter: ['status:new', 'team:t1'], saved: 'v1' });
   expect(isSame({ ...readRecordQuery({ filter: ['team:t1', 'status:new'] }), at: '2026-12-01' }, saved)).toBe(true);
   expect(isSame(withFilter(saved, 'team', []), saved)).toBe(false);
@@ -34,7 +34,7 @@ it('is a saved view as it was saved until something in it differs, wherever some
   expect(isPlain(saved)).toBe(false);
 });
 
-it('says in the address of a list only what differs from what it opens with', () => {
+it("puts only the differences from the list's defaults in the URL", () => {
   const start: Start = { view: 'all', sort: 'title', as: 'cards' };
   const opened = readRecordQuery({}, {}, start);
   expect(opened).toEqual({ ...start, q: '', filters: {} });
@@ -46,7 +46,7 @@ it('says in the address of a list only what differs from what it opens with', ()
   expect(readRecordQuery(params, {}, start)).toEqual({ ...listed, sort: '-changedAt', view: 'open' });
 });
 
-it('turns the sort of a column, and ends with the usual one of its list', () => {
+it("cycles a column's sort order and returns to the list's default", () => {
   expect(['title', '-title'].map((now) => nextSort(now, 'title', 'title'))).toEqual(['-title', 'title']);
   expect(['title', '-changedAt', 'changedAt'].map((now) => nextSort(now, 'changedAt', 'title'))).toEqual([
     '-changedAt',

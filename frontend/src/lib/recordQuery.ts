@@ -1,31 +1,31 @@
 import { formatSearch, wordOf, wordsOf } from './search';
 
-/** What every list can be narrowed to before any filter. */
+/** The built-in views, which narrow a list before any filter applies. */
 export const standingViews = ['open', 'all', 'mine', 'team', 'overdue', 'unassigned', 'pending', 'conflicts'] as const;
 export type StandingView = (typeof standingViews)[number];
 
-const shapes = ['board', 'calendar', 'cards'] as const;
-export type Shape = (typeof shapes)[number];
+const layouts = ['board', 'calendar', 'cards'] as const;
+export type Shape = (typeof layouts)[number];
 
-/** What a list of records of any kind shows, as it stands in its address. */
+/** The state of a record list, as it is stored in the URL. */
 export interface RecordQuery {
   view: StandingView;
   q: string;
-  /** a column; with "-" before it descending */
+  /** the column to sort by, prefixed with "-" for descending order */
   sort: string;
-  /** by field: the keys of which a record has one */
+  /** the accepted values of each field; a record must have one of them */
   filters: Readonly<Partial<Record<string, string[]>>>;
-  /** drawn otherwise than as a list */
+  /** the layout, if it is not a table */
   as?: Shape;
-  /** the field of a board's columns, or a calendar's date */
+  /** the field that defines a board's columns or a calendar's dates */
   by?: string;
-  /** the field by which a list keeps its records together */
+  /** the field by which a table is grouped */
   group?: string;
-  /** the columns of a list; without them, those that a person chose on this device */
+  /** the table's columns; if omitted, the user's choice on this device applies */
   columns?: readonly string[];
-  /** the saved view that this is, or was before somebody changed it; "-" is none, whichever is usual */
+  /** the ID of the saved view that the query is based on; "-" suppresses the default view */
   saved?: string;
-  /** the day that a calendar shows, and whether it shows a month or a week */
+  /** the day that a calendar shows; `span` selects a week instead of a month */
   at?: string;
   span?: 'week';
 }
@@ -34,16 +34,16 @@ export const noView = '-';
 
 export const defaultSort = '-changedAt';
 
-/** What a list opens with. Its address says only what differs from it. */
+/** A list's initial view, sort order and layout. The URL holds only the differences from these. */
 export type Start = Pick<RecordQuery, 'view' | 'sort' | 'as'>;
 export const usualStart: Start = { view: 'open', sort: defaultSort };
 
-/** The fields that have a parameter of their own in an address, by that parameter; all others stand in `filter=field:value`. */
+/** Maps dedicated URL parameters to the fields that they filter. All other filters use `filter=field:value`. */
 export type OwnParams = Readonly<Record<string, string>>;
 
-const wordParams = ['by', 'group', 'saved', 'at'] as const;
+const stringParams = ['by', 'group', 'saved', 'at'] as const;
 
-/** Reads what an address asks a list for; what it does not understand falls back on the default. */
+/** Parses a list query from URL parameters. Invalid values fall back to the defaults. */
 export function readRecordQuery(
   params: Record<string, unknown>,
   own: OwnParams = {},
@@ -61,10 +61,10 @@ export function readRecordQuery(
     const field = written.slice(0, colon);
     filters[field] = [...(filters[field] ?? []), written.slice(colon + 1)];
   }
-  const as = wordOf(params['as']) === '' ? start.as : shapes.find((one) => one === params['as']);
+  const as = wordOf(params['as']) === '' ? start.as : layouts.find((one) => one === params['as']);
   const columns = wordOf(params['columns']).split(' ').filter(Boolean);
-  const words: Partial<Record<(typeof wordParams)[number], string>> = {};
-  for (const name of wordParams) {
+  const words: Partial<Record<(typeof stringParams)[number], string>> = {};
+  for (const name of stringParams) {
     const word = wordOf(params[name]);
     if (word !== '') words[name] = word;
   }
@@ -80,30 +80,30 @@ export function readRecordQuery(
   };
 }
 
-/** What a list opens with, at the days that a query shows. */
+/** Resets a query to the list's defaults, keeping the calendar position. */
 export function untouched({ at, span }: RecordQuery, start: Start = usualStart): RecordQuery {
   const place = { ...(at === undefined ? {} : { at }), ...(span === undefined ? {} : { span }) };
   return { ...start, q: '', filters: {}, ...place };
 }
 
-/** Whether a query says nothing of its own: it is what a list opens with, or a saved view as it was saved. */
+/** Reports whether a query adds nothing to the list's defaults or to the saved view that it names. */
 export function isPlain(query: RecordQuery, start: Start = usualStart): boolean {
   const { view, q, sort, filters, as, by, group, columns } = query;
   const bare = view === start.view && q === '' && sort === start.sort && Object.keys(filters).length === 0;
   return bare && as === start.as && [by, group, columns].every((one) => one === undefined);
 }
 
-/** Whether two queries show the same, wherever in it somebody is. */
+/** Reports whether two queries are equivalent, ignoring the saved view ID and the calendar position. */
 export function isSame(a: RecordQuery, b: RecordQuery): boolean {
-  const told = ({ saved: _saved, at: _at, span: _span, ...query }: RecordQuery) =>
+  const serialise = ({ saved: _saved, at: _at, span: _span, ...query }: RecordQuery) =>
     formatSearch(
       Object.fromEntries(Object.entries(recordParams(query)).map(([name, value]) => [name, [value].flat().sort()])),
     );
   const sorted = (text: string) => text.slice(1).split('&').sort().join('&');
-  return sorted(told(a)) === sorted(told(b));
+  return sorted(serialise(a)) === sorted(serialise(b));
 }
 
-/** The address parameters of a list; defaults are left out. */
+/** Returns the URL parameters of a query, omitting defaults. */
 export function recordParams(
   query: RecordQuery,
   own: OwnParams = {},
@@ -130,12 +130,12 @@ export function recordParams(
   return written.length === 0 ? params : { ...params, filter: written };
 }
 
-/** Filters as the program and addresses take them: "field:value". */
+/** Serialises filters as "field:value" strings, the form used by the API and in URLs. */
 export function filtersWritten(filters: RecordQuery['filters']): string[] {
   return Object.entries(filters).flatMap(([field, keys]) => (keys ?? []).map((key) => `${field}:${key}`));
 }
 
-/** What the program is asked for. */
+/** Returns the API request parameters of a query. */
 export function recordRequest({ view, q, sort, filters, group }: RecordQuery): Record<string, string | string[]> {
   const filter = filtersWritten(filters);
   return {
@@ -147,7 +147,7 @@ export function recordRequest({ view, q, sort, filters, group }: RecordQuery): R
   };
 }
 
-/** Turns a column's sort: up, down, then the usual one. What changed last comes first. */
+/** Cycles a column's sort order: ascending, descending, then the default. The changedAt column starts with descending. */
 export function nextSort(now: string, column: string, usual = defaultSort): string {
   const [first, second] = column === 'changedAt' ? [`-${column}`, column] : [column, `-${column}`];
   if (now === first) return second;

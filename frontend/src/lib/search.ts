@@ -1,4 +1,4 @@
-/** Address parameters as lists of words: a parameter that repeats has several. */
+/** Query string parameters. A repeated parameter is an array. */
 export type SearchParams = Record<string, string | string[]>;
 
 /** Reads `?status=new&status=held&q=vpn`. */
@@ -24,11 +24,13 @@ export function formatSearch(params: Record<string, unknown>): string {
   return text === '' ? '' : `?${text}`;
 }
 
+/** Returns a parameter's first value, or "" if it is not a string. */
 export function wordOf(value: unknown): string {
   if (Array.isArray(value)) return wordOf(value[0]);
   return typeof value === 'string' ? value : '';
 }
 
+/** Returns all non-empty string values of a parameter. */
 export function wordsOf(value: unknown): string[] {
   if (Array.isArray(value)) return value.filter((one): one is string => typeof one === 'string' && one !== '');
   return typeof value === 'string' && value !== '' ? [value] : [];

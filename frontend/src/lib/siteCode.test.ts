@@ -8,7 +8,7 @@ it.each([
   ['2LY', false],
   ['LYONPARIS', false],
   ['lyo', false],
-])('takes %s as a code: %s', (code, good) => {
+])('validates the code %s: %s', (code, good) => {
   expect(siteCode.test(code)).toBe(good);
 });
 
@@ -23,11 +23,11 @@ it.each([
   ['東京', ''],
   ['L', ''],
   ['', ''],
-])('proposes for %s the code %s', (name, code) => {
+])('suggests for %s the code %s', (name, code) => {
   expect(siteCodeFor(name)).toBe(code);
 });
 
-it('follows the name until somebody types a code', () => {
+it('follows the name until the user types a code', () => {
   expect(followingCode('', '', 'Lyon')).toBe('LYO');
   expect(followingCode('LYO', 'Lyon', 'Paris')).toBe('PAR');
   expect(followingCode('CDG', 'Lyon', 'Paris')).toBe('CDG');

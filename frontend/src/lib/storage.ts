@@ -1,4 +1,4 @@
-/** Small values kept by the browser across reloads. A full or forbidden storage loses the value, never the page. */
+/** Wrappers for localStorage. If it is full or blocked, the value is lost but nothing throws. */
 const prefix = 'holdfast:';
 
 export function readStored(key: string): string | null {
@@ -9,7 +9,7 @@ export function readStored(key: string): string | null {
   }
 }
 
-/** Keeps text under key; null forgets it. Gives whether the browser kept it. */
+/** Stores text under a key, or deletes the key if the text is null. Returns whether it succeeded. */
 export function writeStored(key: string, text: string | null): boolean {
   try {
     if (text === null) localStorage.removeItem(prefix + key);

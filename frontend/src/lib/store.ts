@@ -1,6 +1,6 @@
 import { useSyncExternalStore } from 'react';
 
-/** A value that outlives components and tells them when it changes. */
+/** An observable value that lives outside React components. */
 export interface Store<T> {
   get(): T;
   set(next: T | ((before: T) => T)): void;

@@ -1,6 +1,6 @@
 import { shortened } from './truncate';
 
-/** How wide the letters of the interface's font are, 13 px high, by what is to be seen of them. */
+/** Approximate character widths in pixels for the UI font at 13 px. */
 const letters: readonly (readonly [width: number, letters: string])[] = [
   [3.3, " !,.:;'`|ijlI"],
   [5, '()/[]{}frt1"^-\u2013'],
@@ -8,22 +8,22 @@ const letters: readonly (readonly [width: number, letters: string])[] = [
   [9.4, 'ABCDGHKNOPQRSTUVXYÄÖÜ&'],
   [12, 'mwMW%@'],
 ];
-const usual = 7.9;
-/** From here on letters are as wide as they are high, as in Chinese. */
-const firstSquare = 0x2e80;
-const square = 13;
+const defaultWidth = 7.9;
+/** Characters from this code point on are full-width, as in Chinese. */
+const firstFullWidth = 0x2e80;
+const fullWidth = 13;
 
 const widths = new Map(letters.flatMap(([width, all]) => [...all].map((letter) => [letter, width] as const)));
 
-/** Nearly how wide a line of text is, without drawing it. */
+/** Estimates the width in pixels of a line of text without rendering it. */
 export function textWidth(text: string, size = 13): number {
   let width = 0;
   for (const letter of text)
-    width += widths.get(letter) ?? ((letter.codePointAt(0) ?? 0) < firstSquare ? usual : square);
+    width += widths.get(letter) ?? ((letter.codePointAt(0) ?? 0) < firstFullWidth ? defaultWidth : fullWidth);
   return Math.ceil((width * size) / 13);
 }
 
-/** As much of a text as has room in a width, where no style can cut it: in a drawing. */
+/** Truncates a text to fit a width in pixels, for drawings in which CSS cannot do it. */
 export function fitted(text: string, width: number, size = 13): string {
   let shown = text;
   for (let max = Math.min(text.length, width); max > 0 && textWidth(shown, size) > width; max--)

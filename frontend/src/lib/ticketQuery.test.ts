@@ -3,8 +3,8 @@ import { nextSort, recordRequest, withFilter } from './recordQuery';
 import { formatSearch, parseSearch, wordOf, wordsOf } from './search';
 import { readTicketQuery, ticketParams } from './ticketQuery';
 
-describe('addresses', () => {
-  it('repeat a parameter for several words', () => {
+describe('query strings', () => {
+  it('repeat a parameter for several values', () => {
     expect(parseSearch('?status=new&status=held&q=a%20b')).toEqual({ status: ['new', 'held'], q: 'a b' });
     expect(formatSearch({ status: ['new', 'held'], q: 'a b', empty: '', none: undefined, page: 2 })).toBe(
       '?status=new&status=held&q=a+b&page=2',
@@ -16,7 +16,7 @@ describe('addresses', () => {
     expect(parseSearch('?q=00042')).toEqual({ q: '00042' });
   });
 
-  it('give one word or many, whatever stands there', () => {
+  it("yield one value or many, whatever the parameter's type", () => {
     expect(wordOf(['a', 'b'])).toBe('a');
     expect(wordOf(7)).toBe('');
     expect(wordsOf('a')).toEqual(['a']);
@@ -26,16 +26,16 @@ describe('addresses', () => {
 });
 
 describe('readTicketQuery', () => {
-  it('falls back on open tickets, newest change first', () => {
+  it('defaults to open tickets, most recently edited first', () => {
     expect(readTicketQuery({ view: 'nonsense' })).toEqual({ view: 'open', q: '', sort: '-changedAt', filters: {} });
   });
 
-  it('comes back the same from the address', () => {
+  it('survives a round trip through the URL', () => {
     const query = readTicketQuery({ view: 'mine', q: 'vpn', sort: 'due', status: ['new', 'on_hold'], tag: 'vip' });
     expect(readTicketQuery(parseSearch(formatSearch(ticketParams(query))))).toEqual(query);
   });
 
-  it('leaves defaults out of the address and puts them into the request', () => {
+  it('omits defaults from the URL but includes them in the request', () => {
     const query = readTicketQuery({});
     expect(ticketParams(query)).toEqual({});
     expect(recordRequest(query)).toEqual({ view: 'open', sort: '-changedAt' });
@@ -43,7 +43,7 @@ describe('readTicketQuery', () => {
 });
 
 describe('nextSort', () => {
-  it('turns a column up, down and back', () => {
+  it('cycles through ascending, descending and the default', () => {
     expect(nextSort('-changedAt', 'title')).toBe('title');
     expect(nextSort('title', 'title')).toBe('-title');
     expect(nextSort('-title', 'title')).toBe('-changedAt');

@@ -1,7 +1,7 @@
 import { type OwnParams, readRecordQuery, type RecordQuery, recordParams } from './recordQuery';
 
-/** The filters that have a parameter of their own in the addresses of tickets, each taking several keys. */
-const ownParams = {
+/** The filters that have a dedicated parameter in ticket URLs. Each takes several values. */
+const filterParams = {
   status: 'status',
   priority: 'priority',
   team: 'team',
@@ -15,10 +15,11 @@ const ownParams = {
   import: 'import',
 } as const satisfies OwnParams;
 
-export type TicketFilters = Partial<Record<keyof typeof ownParams, string[]>>;
+export type TicketFilters = Partial<Record<keyof typeof filterParams, string[]>>;
 
-/** Reads what an address asks the list of tickets for. */
-export const readTicketQuery = (params: Record<string, unknown>): RecordQuery => readRecordQuery(params, ownParams);
+/** Parses the ticket list's query from URL parameters. */
+export const readTicketQuery = (params: Record<string, unknown>): RecordQuery => readRecordQuery(params, filterParams);
 
-/** The address parameters of a list of tickets; defaults are left out. */
-export const ticketParams = (query: RecordQuery): Record<string, string | string[]> => recordParams(query, ownParams);
+/** Returns the URL parameters of a ticket query, omitting defaults. */
+export const ticketParams = (query: RecordQuery): Record<string, string | string[]> =>
+  recordParams(query, filterParams);

@@ -30,25 +30,25 @@ describe('relativeTime', () => {
     expect(relativeTime(plus(seconds), now, 'en')).toBe(words);
   });
 
-  it('names the hour of what was said long ago', () => {
+  it('includes the time of day in old dates on request', () => {
     expect(relativeTime(new Date(2025, 4, 11, 8, 5), now, 'en', true)).toBe('May 11, 2025, 08:05');
     expect(relativeTime(plus(-180), now, 'en', true)).toBe('3 min. ago');
   });
 
-  it('rounds down what is left, so that nobody counts on time that is gone', () => {
+  it('rounds remaining time down, so that it is never overstated', () => {
     expect(relativeTime(plus(3599), now, 'en')).toBe('in 59 min.');
     expect(relativeTime(plus(2 * 3600 - 1), now, 'en')).toBe('in 1 hr.');
     expect(relativeTime(plus(-3599), now, 'en')).toBe('59 min. ago');
   });
 
-  it('speaks the language of the interface', () => {
+  it('uses the UI language', () => {
     expect(relativeTime(plus(-10 * 86_400), now, 'de')).toBe('28. Feb.');
     expect(relativeTime(plus(-180), now, 'de')).toBe('vor 3 Min.');
   });
 });
 
-describe('clockTime', () => {
-  it('names the day only when it is another one', () => {
+describe('formatClockTime', () => {
+  it('includes the date only if it is not today', () => {
     const morning = new Date(2026, 2, 10, 9, 5);
     const noon = new Date(2026, 2, 10, 12, 0);
     expect(clockTime(morning, noon, 'de')).toBe('09:05');
@@ -64,7 +64,7 @@ describe('instants', () => {
     expect(parseInstant('soon')).toBeNull();
   });
 
-  it('survives the way through an input of the browser', () => {
+  it('survives a round trip through a datetime-local input', () => {
     const at = new Date(2026, 0, 5, 7, 8);
     expect(toLocalInput(at)).toBe('2026-01-05T07:08');
     expect(parseInstant(toLocalInput(at))).toEqual(at);
@@ -75,7 +75,7 @@ describe('instants', () => {
   });
 });
 
-describe('spanText', () => {
+describe('formatDuration', () => {
   it.each([
     [0.2, '1 s'],
     [42, '42 s'],
@@ -86,7 +86,7 @@ describe('spanText', () => {
   });
 });
 
-describe('so many months later', () => {
+describe('addMonths', () => {
   it.each([
     ['2026-04-03T09:00', 6, '2026-10-03T09:00'],
     ['2026-08-31T09:00', 6, '2027-02-28T09:00'],

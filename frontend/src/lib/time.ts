@@ -1,33 +1,36 @@
 import { instantOnClock, siteFormat, wallClock } from './zone';
 
-/** Spans in seconds, largest first, with the count of seconds from which each is used. */
+/** The units of relative times and their lengths in seconds, largest first. */
 const units: readonly [Intl.RelativeTimeFormatUnit, number][] = [
   ['hour', 3600],
   ['minute', 60],
 ];
 
-/** From a week on people ask for the day: "last year" tells old tickets and their replies neither apart nor their order. */
-const datedSeconds = 604_800;
+/** From a week away, a date is shown, because "last year" would not tell old tickets and replies apart or show their order. */
+const absoluteAfterSeconds = 604_800;
 
 const daySeconds = 86_400;
 
-/** By the site's calendar: the day after tomorrow may be 25 hours away. */
+/** Counts calendar days in the site's zone, so the day after tomorrow may be only 25 hours away. */
 export function daysBetween(from: Date, to: Date): number {
   const day = (at: Date) => Math.floor(wallClock(at).getTime() / 1000 / daySeconds);
   return day(to) - day(from);
 }
 
-/** "today", "in 2 days", and a week away or more the date: of what is due on a day, at no hour. */
+/** Formats a date without a time as "today" or "in 2 days", or as a date if it is a week or more away. */
 export function relativeDay(at: Date, now: Date, language: string): string {
   const days = daysBetween(now, at);
-  if (Math.abs(days) * daySeconds >= datedSeconds) return dayText(at, language);
+  if (Math.abs(days) * daySeconds >= absoluteAfterSeconds) return dayText(at, language);
   return new Intl.RelativeTimeFormat(language, { numeric: 'auto' }).format(days, 'day');
 }
 
-/** "3 min. ago", "in 2 hr."; within 45 seconds of now it is "now", and a week away or more the date, `timed` with its hour. */
+/**
+ * Formats a time as "3 min. ago" or "in 2 hr.", or "now" within 45 seconds. A week or more away it is a date, with the time if `timed` is
+ * set.
+ */
 export function relativeTime(at: Date, now: Date, language: string, timed = false): string {
   const seconds = (at.getTime() - now.getTime()) / 1000;
-  if (Math.abs(seconds) >= datedSeconds) {
+  if (Math.abs(seconds) >= absoluteAfterSeconds) {
     const day = { day: 'numeric', month: 'short' } as const;
     const date =
       wallClock(at).getUTCFullYear() === wallClock(now).getUTCFullYear() ? day : { ...day, year: 'numeric' as const };
@@ -35,57 +38,57 @@ export function relativeTime(at: Date, now: Date, language: string, timed = fals
     return siteFormat(language, timed ? { ...date, ...hour } : date).format(at);
   }
   const format = new Intl.RelativeTimeFormat(language, { numeric: 'auto', style: 'short' });
-  // Browsers shorten German months to "vor 11 Monate"; only hours and minutes have short forms that people write.
-  const whole = language.startsWith('de')
+  // Browsers abbreviate German long units ungrammatically ("vor 11 Monate"), so only hours and minutes use the short style.
+  const dayFormat = language.startsWith('de')
     ? new Intl.RelativeTimeFormat(language, { numeric: 'auto', style: 'long' })
     : format;
   if (Math.abs(seconds) < 45) return format.format(0, 'second');
-  if (Math.abs(seconds) >= daySeconds) return whole.format(daysBetween(now, at), 'day');
+  if (Math.abs(seconds) >= daySeconds) return dayFormat.format(daysBetween(now, at), 'day');
   for (const [unit, size] of units) {
     if (Math.abs(seconds) >= size) return format.format(Math.trunc(seconds / size), unit);
   }
   return format.format(Math.sign(seconds), 'minute');
 }
 
-/** Of the day's 24 hours in every language, as the program's own sentences have them. */
+/** Every language uses the 24-hour clock, like the server's messages. */
 const hours = { timeStyle: 'short', hourCycle: 'h23' } as const;
 
-/** Date and time to the minute in the site's zone; the date alone at midnight, which is what a time left empty means. */
+/** Formats a date and time in the site's zone. Midnight means that no time was entered, so only the date is shown. */
 export function dateOrTime(at: Date, language: string): string {
   const isDay = Math.floor(wallClock(at).getTime() / 1000) % daySeconds === 0;
   return isDay ? siteFormat(language, { dateStyle: 'medium' }).format(at) : exactTime(at, language);
 }
 
-/** A day without its time, as people of the language write it. */
+/** Formats the date of an instant in the site's zone. */
 export function dayText(at: Date, language: string): string {
   return siteFormat(language, { dateStyle: 'medium' }).format(at);
 }
 
-/** A day that the program names as 2026-12-31; "" for none. */
+/** Formats an ISO day such as 2026-12-31. Returns "" if there is none. */
 export function namedDay(day: string | undefined, language: string): string {
   const at = day === undefined || day === '' ? null : fromLocalInput(`${day}T00:00`);
   return at === null ? '' : dayText(at, language);
 }
 
-/** Date and time to the minute in the site's zone. */
+/** Formats a date and time to the minute in the site's zone. */
 export function exactTime(at: Date, language: string): string {
   return siteFormat(language, { dateStyle: 'medium', ...hours }).format(at);
 }
 
-/** Hours and minutes today, with the date before it on any other day. */
+/** Formats the time of day, preceded by the date unless it is today. */
 export function clockTime(at: Date, now: Date, language: string): string {
   const sameDay = daysBetween(now, at) === 0;
   return siteFormat(language, sameDay ? hours : { dateStyle: 'medium', ...hours }).format(at);
 }
 
-/** The instant that RFC 3339 text names, or null when it is none. */
+/** Parses an RFC 3339 timestamp. Returns null if it is missing or invalid. */
 export function parseInstant(text: string | null | undefined): Date | null {
   if (text === null || text === undefined || text === '') return null;
   const at = new Date(text);
   return Number.isNaN(at.getTime()) ? null : at;
 }
 
-/** The same day so many months later; where that month is shorter, its last day. */
+/** Adds months to an instant, clamping to the last day of a shorter month. */
 export function monthsFrom(at: Date, months: number): Date {
   const later = wallClock(at);
   const date = later.getUTCDate();
@@ -105,7 +108,7 @@ export function fromLocalInput(text: string): Date | null {
   return wall === null ? null : instantOnClock(wall);
 }
 
-/** "1 h 20 min", "45 s": how long something still takes. */
+/** Formats a duration in seconds, such as "45 s" or "1 h 20 min". */
 export function spanText(seconds: number): string {
   if (seconds < 60) return `${String(Math.max(1, Math.round(seconds)))} s`;
   const minutes = Math.round(seconds / 60);
@@ -113,7 +116,7 @@ export function spanText(seconds: number): string {
   return `${String(Math.floor(minutes / 60))} h ${String(minutes % 60)} min`;
 }
 
-/** "0 min", "4 h", "3 h 35 min": a span to the minute. */
+/** Formats a duration in minutes, such as "0 min", "4 h" or "3 h 35 min". */
 export function minutesText(minutes: number): string {
   return minutes < 1 ? '0 min' : spanText(Math.floor(minutes) * 60).replace(' 0 min', '');
 }

@@ -1,4 +1,4 @@
-/** The beginning of a text, at most so many letters as people count them: what is one picture or one accented letter is never cut in two. */
+/** Truncates a text to `max` graphemes and adds an ellipsis. Emoji and accented letters are never split. */
 export function shortened(text: string, max: number): string {
   if (text.length <= max) return text;
   const letters = new Intl.Segmenter(undefined, { granularity: 'grapheme' }).segment(text)[Symbol.iterator]();
@@ -11,14 +11,16 @@ export function shortened(text: string, max: number): string {
   return letters.next().done === true ? text : `${short.trimEnd()}…`;
 }
 
-const wordsBefore = 3;
+const contextWords = 3;
 
-/** Two versions of a text from shortly before their first difference, where cutting them to so many letters could hide it. */
+/**
+ * Drops the common start of two texts, except for a few words, if truncating them to `max` characters could hide their first difference.
+ */
 export function fromDifference(before: string, after: string, max: number): [string, string] {
   if (before === after || Math.max(before.length, after.length) <= max) return [before, after];
   const wordsOf = (text: string) => text.split(/(?<=\s)/);
   const [old, fresh] = [wordsOf(before), wordsOf(after)];
   const differs = old.findIndex((word, at) => word !== fresh[at]);
-  const start = (differs < 0 ? old.length : differs) - wordsBefore;
+  const start = (differs < 0 ? old.length : differs) - contextWords;
   return start <= 0 ? [before, after] : [`…${old.slice(start).join('')}`, `…${fresh.slice(start).join('')}`];
 }

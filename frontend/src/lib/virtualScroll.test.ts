@@ -4,23 +4,23 @@ import { heightMax, heightOf, reveal, shownAt } from './virtualScroll';
 const short = { count: 100_000, size: 36, view: 720 };
 const tall = { count: 1_000_000, size: 36, view: 720 };
 
-describe('the rows of a list that are seen', () => {
-  it('follow how far it is scrolled', () => {
+describe('the visible rows of a list', () => {
+  it('follow the scroll position', () => {
     expect(shownAt(short, 0)).toEqual({ first: 0, last: 19, shift: 0 });
     expect(shownAt(short, 90)).toEqual({ first: 2, last: 22, shift: 0 });
     expect(shownAt(short, heightOf(short) - short.view)).toEqual({ first: 99_980, last: 99_999, shift: 0 });
     expect(shownAt({ ...short, count: 0 }, 0)).toEqual({ first: 0, last: 0, shift: 0 });
   });
 
-  it('reach the last of a million, which no browser could lay out', () => {
+  it('reach the last of a million rows, which no browser could lay out', () => {
     expect(heightOf(tall)).toBe(heightMax);
     const { first, last, shift } = shownAt(tall, heightMax - tall.view);
     expect([first, last]).toEqual([999_980, 999_999]);
-    // Drawn at the end of the element.
+    // The last row is rendered at the bottom of the element.
     expect(1_000_000 * 36 - shift).toBeCloseTo(heightMax, 3);
   });
 
-  it('include a row that was asked for, with as little scrolling as it takes', () => {
+  it('include a requested row after the least possible scrolling', () => {
     expect(reveal(short, 360, 12)).toBe(360);
     expect(reveal(short, 360, 9)).toBe(324);
     expect(reveal(short, 360, 30)).toBe(31 * 36 - 720);

@@ -6,7 +6,7 @@ const shown = (older: string, newer: string) =>
     .map(({ op, text }) => (op === ' ' ? text : `[${op}${text}]`))
     .join('');
 
-describe('two texts word by word', () => {
+describe('diffWords', () => {
   it.each([
     ['', '', ''],
     ['one two', 'one two', 'one two'],
@@ -19,7 +19,7 @@ describe('two texts word by word', () => {
     expect(shown(older, newer)).toBe(want);
   });
 
-  it('give both texts back from their pieces, up to spaces', () => {
+  it('allows both texts to be rebuilt, except for whitespace', () => {
     const words = ['a', 'b', 'c', 'd\n'];
     let seed = 7;
     const next = (n: number) => {
@@ -44,7 +44,7 @@ describe('two texts word by word', () => {
     }
   });
 
-  it('are not compared word by word when that would take too long', () => {
+  it('skips the word comparison when it would take too long', () => {
     const long = (word: string) => Array.from({ length: 3000 }, (_, i) => `${word}${String(i)}`).join(' ');
     expect(
       diffWords(`same ${long('a')} end`, `same ${long('b')} end`)
@@ -54,7 +54,7 @@ describe('two texts word by word', () => {
   });
 });
 
-describe('two changes of one text', () => {
+describe('mergeWords', () => {
   it.each([
     [
       'apart',

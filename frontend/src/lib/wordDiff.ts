@@ -1,27 +1,27 @@
-/** A stretch of a text beside another one: in both, only in the newer, only in the older. */
+/** A run of text in a diff: unchanged, added or removed. */
 export interface Piece {
   op: ' ' | '+' | '-';
   text: string;
 }
 
 interface Word {
-  /** what is compared */
+  /** the word itself, which is compared */
   key: string;
-  /** with the space behind it */
+  /** the word with its trailing whitespace */
   whole: string;
 }
 
-/** Texts that need a larger table than this are not compared word by word: what lies between their equal ends counts as changed. */
+/** The largest LCS table to compute. For larger texts, everything between the common prefix and suffix counts as changed. */
 const cellsMax = 4_000_000;
 
-function wordsOf(text: string): Word[] {
+function tokenise(text: string): Word[] {
   const lead = /^\s+/.exec(text)?.[0] ?? '';
   const words = [...text.slice(lead.length).matchAll(/(\S+)(\s*)/g)].map(([whole, key = '']) => ({ key, whole }));
   return lead === '' ? words : [{ key: lead, whole: lead }, ...words];
 }
 
-/** For each word of the older text, where it stands in the newer one; -1 where it does not. */
-function places(older: readonly Word[], newer: readonly Word[]): number[] {
+/** Maps each word of the older text to its index in the newer one, or to -1, using the longest common subsequence. */
+function alignWords(older: readonly Word[], newer: readonly Word[]): number[] {
   const found = older.map(() => -1);
   let start = 0;
   while (start < older.length && start < newer.length && older[start]?.key === newer[start]?.key)
@@ -49,16 +49,16 @@ function places(older: readonly Word[], newer: readonly Word[]): number[] {
 }
 
 const join = (words: readonly Word[]): string => words.map((word) => word.whole).join('');
-/** The same word out of two texts, with the larger space behind it: in one of them it may be the last. */
+/** Of two equal words, returns the one with more trailing whitespace, because the other may end its text. */
 const longer = (one: Word | undefined, other: Word | undefined): string =>
   [one?.whole ?? '', other?.whole ?? ''].reduce((a, b) => (b.length > a.length ? b : a));
 const same = (a: readonly Word[], b: readonly Word[]): boolean =>
   a.length === b.length && a.every((word, i) => word.key === b[i]?.key);
 
-/** What is new in a text and what of the older one is gone, word by word. */
+/** Computes a word-level diff of two texts. */
 export function diffWords(older: string, newer: string): Piece[] {
-  const [a, b] = [wordsOf(older), wordsOf(newer)];
-  const found = places(a, b);
+  const [a, b] = [tokenise(older), tokenise(newer)];
+  const found = alignWords(a, b);
   const pieces: Piece[] = [];
   const add = (op: Piece['op'], text: string) => {
     const last = pieces.at(-1);
@@ -80,14 +80,14 @@ export function diffWords(older: string, newer: string): Piece[] {
 
 export interface Merged {
   text: string;
-  /** places where both changed the same words: there both stand, one after the other */
+  /** the number of conflicts; at each, the text contains both versions in sequence */
   clashes: number;
 }
 
-/** Puts the changes of two texts together that both began from a third. */
+/** Performs a word-level three-way merge. */
 export function mergeWords(base: string, ours: string, theirs: string): Merged {
-  const [b, o, t] = [wordsOf(base), wordsOf(ours), wordsOf(theirs)];
-  const [inOurs, inTheirs] = [places(b, o), places(b, t)];
+  const [b, o, t] = [tokenise(base), tokenise(ours), tokenise(theirs)];
+  const [inOurs, inTheirs] = [alignWords(b, o), alignWords(b, t)];
   let [i, j, k, text, clashes] = [0, 0, 0, '', 0];
   while (i < b.length || j < o.length || k < t.length) {
     let n = i;

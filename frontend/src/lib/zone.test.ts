@@ -35,7 +35,7 @@ describe('times', () => {
     expect(clockTime(new Date('2026-03-09T20:00:00Z'), new Date('2026-03-10T03:00:00Z'), 'en')).toBe('09:00');
   });
 
-  it('stay in the zone of the browser when it does not know that of the site', () => {
+  it("use the browser's zone when it does not know the site's", () => {
     adoptZone('Mars/Olympus_Mons');
     expect(siteZone()).toBe(browserZone());
   });

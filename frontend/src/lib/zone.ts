@@ -3,12 +3,12 @@ import { createStore } from './store';
 /** The time zone of this browser or window. */
 export const browserZone = (): string => Intl.DateTimeFormat().resolvedOptions().timeZone;
 
-/** The time zone in which the interface shows and reads every time. Until the program has named the site's, it is the browser's. */
+/** The time zone in which the UI displays and parses all times. It is the browser's until the server has reported the site's. */
 export const shownZone = createStore(browserZone());
 
 export const siteZone = (): string => shownZone.get();
 
-/** Adopts the zone that the program names, unless this browser's time zone database is too old to know it. */
+/** Switches to the site's zone, unless the browser's time zone database is too old to know it. */
 export function adoptZone(zone: string | undefined): void {
   try {
     if (zone !== undefined) new Intl.DateTimeFormat('en', { timeZone: zone }).format();

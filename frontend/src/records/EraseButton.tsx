@@ -9,21 +9,21 @@ import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
 
-interface RemoveForGoodProps {
+interface EraseButtonProps {
   record: string;
   field: string;
-  /** of a list: this entry */
+  /** the entry to erase, if the field is a list */
   item?: string;
-  /** what it is, for the person who is asked */
+  /** names the content in the confirmation dialog */
   what: string;
 }
 
-/** Removes a text or an entry with its file for good, for those who may: it asks why first. */
-export function RemoveForGood(props: RemoveForGoodProps) {
+/** Permanently erases a text, or a list entry and its file, after asking for a reason. Hidden from users without the permission. */
+export function RemoveForGood(props: EraseButtonProps) {
   const t = useText();
   const [open, setOpen] = useState(false);
-  const may = useQuery(queries.me()).data?.may['record.redact'] === true;
-  if (!may) return null;
+  const canErase = useQuery(queries.me()).data?.may['record.redact'] === true;
+  if (!canErase) return null;
   const label = t.removal.open(props.what);
   return (
     <>
@@ -44,7 +44,7 @@ export function RemoveForGood(props: RemoveForGoodProps) {
         }}
         title={t.removal.title(props.what)}
       >
-        <Form
+        <EraseForm
           {...props}
           close={() => {
             setOpen(false);
@@ -55,7 +55,7 @@ export function RemoveForGood(props: RemoveForGoodProps) {
   );
 }
 
-function Form({ record, field, item, close }: RemoveForGoodProps & { close: () => void }) {
+function EraseForm({ record, field, item, close }: EraseButtonProps & { close: () => void }) {
   const t = useText();
   const client = useQueryClient();
   const [why, setWhy] = useState('');

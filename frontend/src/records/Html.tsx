@@ -5,14 +5,17 @@ import { useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 import { usePathOf } from './kinds';
 
-/** HTML that the program rendered from Markdown and made safe. Links open outside, but for numbers of records and pages of the manual, which open here. */
+/**
+ * Shows HTML that the server rendered from Markdown and sanitised. Links to records and manual pages open in the app; external links open
+ * in the browser.
+ */
 export function Html({ html, className = 'prose' }: { html: string; className?: string }) {
   const t = useText();
   const navigate = useNavigate();
   const pathOf = usePathOf();
-  // The boxes of a task list have their words beside them, and no name. In text this would stand escaped.
-  const named = html.replaceAll('type="checkbox"', `type="checkbox" aria-label="${t.common.task}"`);
-  const follow = (event: MouseEvent<HTMLDivElement>) => {
+  // Task list checkboxes have no accessible name, so add one. The same string in ordinary text is escaped and does not match.
+  const labelledHtml = html.replaceAll('type="checkbox"', `type="checkbox" aria-label="${t.common.task}"`);
+  const handleLinkClick = (event: MouseEvent<HTMLDivElement>) => {
     const link = (event.target as Element).closest('a');
     const record = link?.dataset['record'];
     if (record !== undefined) {
@@ -29,7 +32,14 @@ export function Html({ html, className = 'prose' }: { html: string; className?: 
     event.preventDefault();
     openLink(link.href).catch(toastError);
   };
-  // The links inside are what is clicked, by mouse or keyboard; the click only passes through here.
+  // The links inside take the mouse and keyboard input; their click events only bubble up to here.
   // eslint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-static-element-interactions
-  return <div dir="auto" className={className} onClick={follow} dangerouslySetInnerHTML={{ __html: named }} />;
+  return (
+    <div
+      dir="auto"
+      className={className}
+      onClick={handleLinkClick}
+      dangerouslySetInnerHTML={{ __html: labelledHtml }}
+    />
+  );
 }

@@ -26,8 +26,8 @@ import {
 import { createElement } from 'react';
 import { useKind } from './kinds';
 
-/** The pictures that the classes of assets name. */
-const pictures: Readonly<Record<string, Icon>> = {
+/** The icons that asset classes can refer to by name. */
+const assetIcons: Readonly<Record<string, Icon>> = {
   'access-point': IconAccessPoint,
   application: IconAppWindow,
   certificate: IconCertificate,
@@ -52,10 +52,10 @@ const pictures: Readonly<Record<string, Icon>> = {
   'virtual-machine': IconBox,
 };
 
-export const hasPicture = (name: string | undefined): boolean => name !== undefined && name in pictures;
+export const hasPicture = (name: string | undefined): boolean => name !== undefined && name in assetIcons;
 
-/** The picture of a record: that of an asset's class where it has one, otherwise its kind's. */
+/** Shows the icon of an asset's class, or else the icon of the record's kind. */
 export function Picture({ name, kind, ...rest }: IconProps & { name?: string | undefined; kind: string }) {
   const { icon } = useKind(kind);
-  return createElement(pictures[name ?? ''] ?? icon, { stroke: 1.5, 'aria-hidden': true, ...rest });
+  return createElement(assetIcons[name ?? ''] ?? icon, { stroke: 1.5, 'aria-hidden': true, ...rest });
 }

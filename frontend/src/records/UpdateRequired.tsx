@@ -3,7 +3,7 @@ import { IconPackages } from '@tabler/icons-react';
 import type { RecordView } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 
-/** Says that a record holds more than this version can show. Nothing where it can show all of it. */
+/** Warns that a record contains data that only a newer version can show. Renders nothing otherwise. */
 export function NeedsNewer({ record }: { record: RecordView }) {
   const t = useText();
   if (record.newer !== true) return null;

@@ -26,7 +26,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-it('says in a history that something was removed and why, never as if the reason had been written there', async () => {
+it('shows an erasure and its reason in the history without presenting the reason as the content', async () => {
   await show(
     <ul>
       <EditLine rows={[row({ action: 'redact', to: 'It held a password.' })]} />
@@ -41,7 +41,7 @@ it('says in a history that something was removed and why, never as if the reason
   expect(reply).not.toHaveTextContent('[removed]');
 });
 
-it('begins a text that was removed for good anew', async () => {
+it('opens an empty editor for an erased text', async () => {
   program({ 'GET /me': { person: ana, site: 'LYO', may: {} } });
   const field: FieldView = {
     name: 'description',

@@ -8,12 +8,12 @@ import type { SearchParams } from '@/lib/search';
 import type { RecordEdits } from '@/state/edits';
 import type { OpenedField } from '@/state/typeAhead';
 
-/** What a feature folder says of itself. All that leads to its screens follows from this: see src/app/features.ts. */
+/** What a feature registers with the app. src/app/features.ts derives routes and navigation from it. */
 export interface Feature {
-  /** the kinds of records that it shows */
+  /** the record kinds that the feature displays */
   kinds?: readonly ShownKind[];
   places?: readonly Place[];
-  /** what lies within its places: the palette leads there once it is typed */
+  /** secondary destinations, which the command palette offers when the user searches for them */
   innerPlaces?: readonly Place[];
   screens?: readonly Screen[];
 }
@@ -23,23 +23,23 @@ export interface Address {
   search?: Record<string, string>;
 }
 
-/** An entry of the sidebar; the palette and "g" with a letter lead there too. */
+/** A sidebar entry. It is also reachable from the command palette and by "g" followed by a letter. */
 export interface Place extends Address {
   label: Words;
   icon: Icon;
   /** the letter after "g" */
   key?: string;
-  /** below the line, with what is about the program */
+  /** shown below the divider, among the administrative entries */
   lower?: boolean;
-  /** a figure beside it */
+  /** a count shown next to the label */
   badge?: ComponentType;
 }
 
 export interface ScreenProps {
-  /** the parts of the path that begin with $ */
+  /** the path parameters (segments that begin with $) */
   params: Readonly<Record<string, string>>;
   search: SearchParams;
-  /** replaces what stands behind the "?" */
+  /** replaces the query string */
   setSearch: (search: Record<string, unknown>) => void;
 }
 
@@ -49,67 +49,64 @@ export interface Screen {
   show: ComponentType<ScreenProps>;
 }
 
-/**
- * A kind of records as the interface shows it. Where its feature has no screen of its own for the list, the page or the form, there is the one that all kinds
- * have.
- */
+/** Configures how a record kind is displayed. The generic list, page and form are used unless the feature provides its own. */
 export interface ShownKind {
-  /** as the program names it */
+  /** the kind's name in the API */
   kind: string;
   icon: Icon;
-  /** "Service" and "Services" */
+  /** the singular and plural labels, such as "Service" and "Services" */
   one: Words;
   many: Words;
-  /** "New service", where a language bends the word for new */
+  /** the label "New service", for languages that inflect "new" */
   newOne?: Words;
   list: Address;
-  /** the path of a record, with $id in it; without it, records have no page of their own and lead to the list */
+  /** the path of a record, containing $id; without $id, records have no page and link to the list */
   page: string;
-  /** where a new one is written; without it, people do not make them */
+  /** the route of the creation form; omitted if users do not create these records */
   form?: Address;
-  /** the field of the form that gets what is typed before it is drawn */
+  /** the form field that receives keystrokes typed before the form has rendered */
   opens?: OpenedField;
-  /** the fields that its form asks for at once, where these are not the ones that matter in every list */
+  /** the fields that the form shows initially, if they differ from the default key fields */
   asks?: readonly string[];
-  /** the fields that its page shows even while they are empty, beside those that matter in every list */
+  /** the fields that the page shows even when empty, in addition to the key fields */
   shows?: readonly string[];
-  /** what its form holds before anything is typed */
+  /** the form's initial values */
   initial?: Values;
-  /** fields of its form that stay on one row with the next one, such as a figure and its unit */
+  /** form fields that share a row with the next field, such as a number and its unit */
   paired?: readonly string[];
-  /** the filters that always stand above its list, where these are not the usual ones */
+  /** the filters that are always shown above the list, if they differ from the defaults */
   filters?: readonly string[];
-  /** stands in the New menu, with a hint where its name does not say enough */
+  /** adds the kind to the New menu, optionally with a hint */
   inNewMenu?: true | Words;
-  /** the fields that its list shows, in this order */
+  /** the list's columns, in order */
   columns?: readonly string[];
-  /** what its list opens with, where that is not what is open, changed last */
+  /** the list's initial view; the default is open records, most recently edited first */
   start?: Start;
-  /** its states can be chosen at once above its list, because people look at one after the other */
+  /** shows a state switcher above the list */
   byState?: true;
-  /** what an empty list says of these records: what they are for, or where they come from */
+  /** the empty list's explanation of what these records are for or where they come from */
   empty?: Words;
-  /** what stands above the filters of its list, such as the ways to others that belong to it */
+  /** rendered above the list's filters, for example links to related lists */
   head?: ComponentType;
-  /** what stands before a name in its list */
+  /** rendered before the title in each row */
   face?: ComponentType<RowProps>;
-  /** draws a record as a card, in a list that can be shown so */
+  /** renders a record as a card, which enables the card layout */
   card?: ComponentType<RowProps>;
-  /** what stands beside the actions of its list */
+  /** rendered next to the list's actions */
   beside?: ComponentType;
-  /** what else can be done with the records that are marked in its list */
+  /** additional bulk actions for the selected records */
   marked?: ComponentType<MarkedProps>;
-  /** the state in which its tasks are worked through: they stand on top then, and each can fail */
+  /** the state in which the tasks become a checklist: they move to the top and each can be marked as failed */
   checklistIn?: string;
-  /** what its page shows first, because somebody has to act on it */
+  /** sections at the top of the page, for things that need action */
   foremost?: readonly ComponentType<SectionProps>[];
-  /** what its page shows between the texts and the conversation */
+  /** sections between the long texts and the conversation */
   sections?: readonly ComponentType<SectionProps>[];
-  /** the fields that its sections show, which therefore stand nowhere else on its page and in no form */
+  /** the fields that the sections display, which are omitted from the rest of the page and from forms */
   apart?: readonly string[];
-  /** its list stands among the other records of the sidebar, for lack of a place of its own */
+  /** lists the kind under the sidebar's other records, because it has no entry of its own */
   amongOthers?: true;
-  /** tables can be brought in as records of it */
+  /** records of this kind can be imported from a spreadsheet */
   imported?: boolean;
 }
 
@@ -127,7 +124,7 @@ export interface SectionProps {
   edits: RecordEdits;
 }
 
-/** The usual addresses of a kind: its list, a record below it, and the form. */
+/** Returns the conventional list, record and form routes under a base path. */
 export function below(path: string): Required<Pick<ShownKind, 'list' | 'page' | 'form'>> {
   return { list: { to: path }, page: `${path}/$id`, form: { to: `${path}/new` } };
 }

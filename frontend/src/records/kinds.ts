@@ -7,34 +7,34 @@ import type { Catalogue, Language } from '@/lib/i18n';
 import { kindWords } from '@/lib/i18n/kindLabels';
 import { below, type ShownKind } from './feature';
 
-/** The kinds that features show, as src/app/features.ts collects them. */
+/** The kind configurations of all features, collected by src/app/features.ts. */
 export const KindsContext = createContext<readonly ShownKind[]>([]);
 
-/** A kind that no feature shows: it has the screens that all kinds have. */
+/** Returns the configuration for a kind that no feature registers, which uses the generic screens. */
 export function plainKind(kind: string, label: string, many = label): ShownKind {
-  const said = { one: { en: label, de: label }, many: { en: many, de: many } };
-  return { kind, icon: IconFileText, ...(kindWords[kind] ?? said), ...below(`/records/${kind}`) };
+  const labels = { one: { en: label, de: label }, many: { en: many, de: many } };
+  return { kind, icon: IconFileText, ...(kindWords[kind] ?? labels), ...below(`/records/${kind}`) };
 }
 
-/** What a feature says of a kind. */
+/** Returns the configuration that a feature registered for a kind. */
 export function useShownKind(kind: string): ShownKind | undefined {
   return use(KindsContext).find((one) => one.kind === kind);
 }
 
-/** Where a record is shown. */
+/** Returns a function that builds the path of a record's page. */
 export function usePathOf(): (record: { kind: string; id: string }) => string {
   const shown = use(KindsContext);
   return ({ kind, id }) => (shown.find((one) => one.kind === kind) ?? plainKind(kind, kind)).page.replace('$id', id);
 }
 
 export interface KnownKind extends ShownKind {
-  /** what the program says of it; undefined until it is known */
+  /** the server's definition of the kind; undefined while loading */
   detail: KindDetail | undefined;
-  /** no feature shows it */
+  /** no feature registers the kind */
   plain: boolean;
 }
 
-/** All kinds of records: those of the features in the order of the sidebar, then the others that the program has. */
+/** Returns all record kinds: those of the features in sidebar order, then the server's other kinds. */
 export function useAllKinds(): readonly KnownKind[] {
   const shown = use(KindsContext);
   const { data } = useQuery(queries.kinds());
@@ -53,16 +53,16 @@ export function useKind(name: string): KnownKind {
   return found ?? { ...plainKind(name, name), detail: undefined, plain: true };
 }
 
-/** What people call making another one. */
+/** Returns the label for creating a record of a kind, such as "New service". */
 export const newOf = (t: Catalogue, language: Language, { newOne, one }: ShownKind): string =>
   newOne?.[language] ?? t.record.newOf(one[language]);
 
-/** Whether this person may write a new one; until it is known, yes, because the program decides anyway. */
+/** Reports whether the user may create a record of a kind. True while loading, because the server enforces the permission. */
 export function mayCreate({ form, detail }: KnownKind): boolean {
   return form !== undefined && detail?.may.create !== false;
 }
 
-/** The kinds that tables can be brought in as. */
+/** Returns the kinds that can be imported from a spreadsheet. */
 export function useImportedKinds(): readonly KnownKind[] {
   return useAllKinds().filter((kind) => kind.imported === true || kind.detail?.may.import === true);
 }

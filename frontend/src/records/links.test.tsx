@@ -7,7 +7,7 @@ const press = (event: React.MouseEvent) => {
   seen.push(openedBy(event));
 };
 const row = () => (
-  // In the program keys come to the grid around the row.
+  // In the app, the grid around the row handles the keyboard.
   // eslint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-static-element-interactions
   <div onClick={press} onAuxClick={press}>
     <input type="checkbox" aria-label="choose" />
@@ -23,7 +23,7 @@ afterEach(() => {
   seen.length = 0;
 });
 
-it('a row opens as a whole, beside what is in it', () => {
+it("opens a record from anywhere in its row except the row's controls", () => {
   render(row());
   fireEvent.click(screen.getByText('New'));
   fireEvent.click(screen.getByText('New'), { ctrlKey: true });
@@ -36,7 +36,7 @@ it('a row opens as a whole, beside what is in it', () => {
   expect(seen).toEqual([null, null]);
 });
 
-it('leaves a link that is opened apart to the browser, and text that is being selected alone', () => {
+it('leaves Ctrl+click on a link to the browser and ignores text selection', () => {
   render(row());
   expect(fireEvent.click(screen.getByRole('link'), { ctrlKey: true })).toBe(true);
   vi.spyOn(window, 'getSelection').mockReturnValue({ toString: () => 'Ne' } as Selection);

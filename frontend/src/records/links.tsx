@@ -11,7 +11,7 @@ interface RecordLinkProps {
   style?: CSSProperties;
 }
 
-/** A link to a record. What else it is given stands on the element, so that it can look like a button. */
+/** A link to a record. Extra props are passed to the element, so that it can be styled as a button. */
 export function RecordLink({ record, children, ...rest }: RecordLinkProps) {
   const pathOf = usePathOf();
   return (
@@ -21,7 +21,10 @@ export function RecordLink({ record, children, ...rest }: RecordLinkProps) {
   );
 }
 
-/** The link of a row that opens as a whole: see openedBy. A router's link knows whether it leads to where one is, for each of which a list would pay when it is paged through. */
+/**
+ * The link inside a clickable row, whose click handler navigates. It is a plain anchor because router links track whether they are active,
+ * which slows down scrolling through a list.
+ */
 export function RowLink({
   record,
   children,
@@ -40,21 +43,21 @@ export function RowLink({
 }
 
 /**
- * What a click on a row asks for: to open its record here or in a new tab, as a link would. Null where it was meant for something in the row, or ended the
- * selection of some text.
+ * Returns whether a click on a row should open its record here or in a new tab. Returns null if the click targeted a control in the row or
+ * ended a text selection.
  */
 export function openedBy(event: MouseEvent): 'here' | 'tab' | null {
   const inner = (event.target as Element).closest('a, button, input, label');
   const link = inner?.matches('[data-row-link]') === true;
   if ((inner !== null && !link) || event.shiftKey || event.altKey || event.button > 1) return null;
   if (!link && event.button === 0 && window.getSelection()?.toString() !== '') return null;
-  const apart = (event.button === 1 || event.ctrlKey || event.metaKey) && !inWindow();
-  if (apart && link) return null; // the browser does it
+  const inNewTab = (event.button === 1 || event.ctrlKey || event.metaKey) && !inWindow();
+  if (inNewTab && link) return null; // the browser opens the tab
   event.preventDefault();
-  return apart ? 'tab' : 'here';
+  return inNewTab ? 'tab' : 'here';
 }
 
-/** The number that people know a record by: the agreed one, or the preliminary one until there is. */
+/** Returns a record's committed number, or its provisional number until it has one. */
 export function numberOf(record: { number?: string | null; provisional?: string }): string {
   return record.number ?? record.provisional ?? '';
 }

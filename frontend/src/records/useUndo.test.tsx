@@ -15,7 +15,7 @@ function Undo() {
   return <button onClick={useUndo()}>Undo</button>;
 }
 
-it('says of a ticket that was just made that it stays, by the number that it has by now', async () => {
+it('reports that creating a ticket cannot be undone, using its current number', async () => {
   program({ 'GET /records/r1': record([]) });
   pushIrreversible('create', record([], { number: null }));
   await show(<Undo />);
@@ -27,25 +27,25 @@ it('says of a ticket that was just made that it stays, by the number that it has
   });
 });
 
-it('says once of two decisions on one record that they stay', async () => {
+it('reports two irreversible edits of one record only once', async () => {
   program({ 'GET /records/r1': record([]) });
   undoStack.set([]);
   pushIrreversible('settle', record([]));
   pushIrreversible('settle', record([]));
   await show(<Undo />);
   const undo = screen.getByRole('button', { name: 'Undo' });
-  const said = () => toasts.get().at(-1)?.sentence ?? '';
+  const lastToast = () => toasts.get().at(-1)?.sentence ?? '';
   await userEvent.click(undo);
   await waitFor(() => {
-    expect(said()).toContain('cannot be undone');
+    expect(lastToast()).toContain('cannot be undone');
   });
   await userEvent.click(undo);
   await waitFor(() => {
-    expect(said()).toBe('Nothing to undo');
+    expect(lastToast()).toBe('Nothing to undo');
   });
 });
 
-it('takes away the notice that offered to take back what is taken back, and leaves older ones', async () => {
+it('dismisses the toast of the undone edit and keeps older toasts', async () => {
   program({ 'POST /records/changes/undo': { changed: 3, refused: 0, reasons: [], edits: [] } });
   for (const sentence of ['2 tickets changed', '3 tickets changed']) {
     pushUndo({ action: 'edit', done: [], together: [] });

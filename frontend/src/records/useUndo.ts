@@ -13,37 +13,37 @@ import { usePathOf } from './kinds';
 
 const shownMax = 60;
 
-/** Says that something was done just now, and offers to take it back. */
+/** Shows a success toast with an Undo button. */
 export function toastDone(t: Catalogue, sentence: string, undo: () => void): void {
   const undoes = undoStack.get().at(-1);
   toast({ tone: 'good', sentence, action: { label: t.common.undo, run: undo }, undoes });
 }
 
-/** Takes back what this person did last, wherever that was, and says what and where. */
+/** Returns a function that undoes the user's latest edit on any record and reports the result in a toast. */
 export function useUndo(): () => void {
   const t = useText();
   const client = useQueryClient();
   const navigate = useNavigate();
   const pathOf = usePathOf();
-  const called = (record: Ref) => `${record.number ?? ''} ${record.title}`.trim();
+  const recordLabel = (record: Ref) => `${record.number ?? ''} ${record.title}`.trim();
   const open = (record: Ref) => ({
     label: t.common.open,
     run: () => void navigate({ to: pathOf(record) }),
   });
-  const words = (field: FieldView) => {
+  const describeField = (field: FieldView) => {
     const value = field.display ?? (typeof field.value === 'string' ? field.value : '');
     const shown = sameValue(field.value, null) ? t.common.noValue : value.length > shownMax ? '' : t.common.word(value);
     return t.undo.again(fieldLabel(t, field.name, field.label), shown);
   };
 
-  const carryOut = async (entry: Undoable, again: boolean) => {
+  const revert = async (entry: Undoable, isRedo: boolean) => {
     const { done, kept } = await applyUndo(client, entry, updateCachedRecord);
     for (const { record, field } of kept) {
       toast({
         tone: 'idle',
         sentence: t.undo.changedSince(
           fieldLabel(t, field.name, field.label),
-          called(record),
+          recordLabel(record),
           field.by?.title ?? t.common.unknownPerson,
         ),
         action: open(record),
@@ -51,60 +51,64 @@ export function useUndo(): () => void {
     }
     const [first] = done;
     if (first === undefined) return;
-    // What was done again is what was done last.
-    if (again) pushUndo({ action: entry.action, done });
-    const redo = again
+    // A redone edit becomes the latest undoable edit.
+    if (isRedo) pushUndo({ action: entry.action, done });
+    const redo = isRedo
       ? {}
       : {
           second: {
             label: t.undo.redo,
             run: () => {
-              carryOut({ action: entry.action, done }, true).catch(toastError);
+              revert({ action: entry.action, done }, true).catch(toastError);
             },
           },
         };
     const what = first.after
       .filter((field) => !first.changes.some((change) => change.op === 'transition') || field.name === 'status')
-      .map(words)
+      .map(describeField)
       .join(', ');
     const sentence =
       done.length > 1
-        ? t.undo.many(done.length, again)
-        : (again ? t.undo.redone : t.undo.undone)(what, called(first.record));
+        ? t.undo.many(done.length, isRedo)
+        : (isRedo ? t.undo.redone : t.undo.undone)(what, recordLabel(first.record));
     toast({ tone: 'good', sentence, action: open(first.record), ...redo });
   };
 
-  const carryOutTogether = async (entry: Undoable, edits: readonly MadeOn[], again: boolean) => {
+  const revertBulk = async (entry: Undoable, edits: readonly MadeOn[], isRedo: boolean) => {
     const { changed, refused, edits: back } = await undoBulkEdit(client, edits);
     if (refused > 0) toast({ tone: 'idle', sentence: t.undo.manyKept(refused) });
     if (changed === 0) return;
-    if (again) pushUndo({ action: entry.action, done: [], together: back });
+    if (isRedo) pushUndo({ action: entry.action, done: [], together: back });
     const redo = {
       label: t.undo.redo,
       run: () => {
-        carryOutTogether(entry, back, true).catch(toastError);
+        revertBulk(entry, back, true).catch(toastError);
       },
     };
-    toast({ tone: 'good', sentence: t.undo.many(changed, again), ...(again ? {} : { action: redo }) });
+    toast({ tone: 'good', sentence: t.undo.many(changed, isRedo), ...(isRedo ? {} : { action: redo }) });
   };
 
-  /** Says that something stays, by the number that the record has now: one that was just made has had another. */
-  const tellLasting = async (action: string, { id }: Ref) => {
+  /** Reports that an action cannot be undone. The record is fetched because its provisional number may have been replaced. */
+  const reportIrreversible = async (action: string, { id }: Ref) => {
     const record = refOf(await api.record(id));
-    toast({ tone: 'idle', sentence: t.undo.lasting(actionLabel(t, action), called(record)), action: open(record) });
+    toast({
+      tone: 'idle',
+      sentence: t.undo.lasting(actionLabel(t, action), recordLabel(record)),
+      action: open(record),
+    });
   };
 
   const undoNewest = () => {
     const entry = popUndo();
     dismissUndoToast(entry);
     if (entry?.together !== undefined) {
-      carryOutTogether(entry, entry.together, false).catch(toastError);
+      revertBulk(entry, entry.together, false).catch(toastError);
       return;
     }
     const record = entry?.done[0]?.record;
     if (entry === null || record === undefined) toast({ tone: 'idle', sentence: t.common.nothingToUndo });
-    else if (entry.lasting === true) tellLasting(entry.action, record).catch(toastError);
-    else carryOut(entry, false).catch(toastError);
+    else if (entry.lasting === true) reportIrreversible(entry.action, record).catch(toastError);
+    else revert(entry, false).catch(toastError);
   };
   return () => {
     afterEdits(undoNewest);

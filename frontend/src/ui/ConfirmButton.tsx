@@ -5,12 +5,12 @@ import classes from './ConfirmButton.module.css';
 
 interface ConfirmButtonProps {
   label: string;
-  /** says what is lost */
+  /** explains the consequence */
   sentence: string;
-  /** on the button that does it; the label where left out */
+  /** the label of the confirming button; defaults to `label` */
   confirm?: string;
   onConfirm: () => void;
-  /** what it is about, for those who only hear it */
+  /** the object of the action, added to the accessible names */
   about?: string;
   danger?: boolean;
   variant?: ButtonProps['variant'];
@@ -18,7 +18,7 @@ interface ConfirmButtonProps {
   disabled?: boolean;
 }
 
-/** A button that asks in its own place before it does something. Escape goes back. */
+/** A button that asks for confirmation inline. Escape cancels. */
 export function ConfirmButton({
   label,
   sentence,
@@ -38,7 +38,7 @@ export function ConfirmButton({
     if (asked.current) first.current?.focus();
     asked.current = asking || asked.current;
   }, [asking]);
-  const spoken = (words: string) => (about === undefined ? {} : { 'aria-label': `${words}: ${about}` });
+  const ariaLabel = (words: string) => (about === undefined ? {} : { 'aria-label': `${words}: ${about}` });
   if (!asking) {
     return (
       <Button
@@ -51,7 +51,7 @@ export function ConfirmButton({
           asked.current = true;
           setAsking(true);
         }}
-        {...spoken(label)}
+        {...ariaLabel(label)}
       >
         {label}
       </Button>
@@ -67,7 +67,7 @@ export function ConfirmButton({
     leave();
   };
   return (
-    // Escape comes from the buttons inside.
+    // Escape bubbles up from the buttons inside.
     // eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
     <div role="group" aria-label={sentence} className={classes.ask} onKeyDown={onKeyDown}>
       <span>{sentence}</span>
@@ -79,7 +79,7 @@ export function ConfirmButton({
           leave();
           onConfirm();
         }}
-        {...spoken(confirm)}
+        {...ariaLabel(confirm)}
       >
         {confirm}
       </Button>

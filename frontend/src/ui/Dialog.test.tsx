@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { show } from '@test/world';
 import { Dialog } from './Dialog';
 
-it('begins in its first field, not on its cross', async () => {
+it('focuses its first field instead of its close button', async () => {
   await show(
     <Dialog opened onClose={() => {}} title="Back up">
       <p>Where to?</p>
@@ -18,7 +18,7 @@ it('begins in its first field, not on its cross', async () => {
   });
 });
 
-it('takes no more keys once it is closed', async () => {
+it('receives no more keys once it is closed', async () => {
   const Tag = () => {
     const [opened, setOpened] = useState(true);
     return (

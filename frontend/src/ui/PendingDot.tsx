@@ -2,7 +2,7 @@ import { Tooltip } from '@mantine/core';
 import { useText } from '@/state/language';
 import classes from './PendingDot.module.css';
 
-/** The small hollow dot of what is saved here and not yet agreed. */
+/** The hollow dot that marks data saved on this device but not yet committed. */
 export function PendingDot() {
   const t = useText();
   return (

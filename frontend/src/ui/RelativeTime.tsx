@@ -2,15 +2,15 @@ import { exactTime, parseInstant, relativeTime } from '@/lib/time';
 import { useNow } from '@/state/clock';
 import { useLanguage } from '@/state/language';
 
-interface AgoProps {
+interface RelativeTimeProps {
   at: string | null | undefined;
   className?: string;
-  /** with the hour also where it is long ago, as for what people said one after the other */
+  /** includes the time of day in older dates, for example in a conversation */
   timed?: boolean;
 }
 
-/** A time relative to now, or its date where it is further away; the exact one on hover. */
-export function Ago({ at, className, timed = false }: AgoProps) {
+/** Shows a time relative to now, or its date if it is a week or more away. The tooltip has the exact time. */
+export function Ago({ at, className, timed = false }: RelativeTimeProps) {
   const language = useLanguage();
   const now = useNow();
   const instant = parseInstant(at);

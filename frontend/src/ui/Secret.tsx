@@ -2,7 +2,7 @@ import { Button, CopyButton } from '@mantine/core';
 import { useText } from '@/state/language';
 import classes from './Secret.module.css';
 
-/** Something that is shown once, to be written down. */
+/** Displays a secret that is shown only once, with a copy button. */
 export function Secret({ label, value }: { label: string; value: string }) {
   const t = useText();
   return (

@@ -2,33 +2,33 @@ import { Button } from '@mantine/core';
 import { useState } from 'react';
 import { useLanguage, useText } from '@/state/language';
 
-interface PartState<T> {
+interface ShowMoreState<T> {
   shown: readonly T[];
   all: number;
   step: number;
   more: () => void;
 }
 
-/** The first of a long list, step by step, so that a screen of hundreds is as quick as one of ten. */
-export function usePart<T>(list: readonly T[], step: number): PartState<T> {
-  const [most, setMost] = useState(step);
+/** Reveals a long list `step` items at a time, so that hundreds of items render as fast as ten. */
+export function usePart<T>(list: readonly T[], step: number): ShowMoreState<T> {
+  const [limit, setLimit] = useState(step);
   return {
-    shown: list.slice(0, most),
+    shown: list.slice(0, limit),
     all: list.length,
     step,
     more: () => {
-      setMost((now) => now + step);
+      setLimit((now) => now + step);
     },
   };
 }
 
-/** How much of a list is shown, and the button for more of it; nothing where all of it is. */
+/** Shows how many items are visible and a button to reveal more. Renders nothing once all are visible. */
 export function MorePart<T>({
   part: { shown, all, step, more },
   last = false,
 }: {
-  part: PartState<T>;
-  /** no more of it can be shown */ last?: boolean;
+  part: ShowMoreState<T>;
+  /** hides the button because no more items can be loaded */ last?: boolean;
 }) {
   const t = useText();
   const language = useLanguage();

@@ -3,13 +3,13 @@ import type { ReactNode } from 'react';
 import classes from './area.module.css';
 import { Page } from './page';
 
-/** From each screen of an area to the others. */
+/** The navigation between the screens of an area. */
 export function AreaWays({ label, ways }: { label: string; ways: readonly { to: string; label: string }[] }) {
   return (
     <nav className={classes.ways} aria-label={label}>
-      {ways.map((way) => (
-        <Link key={way.to} to={way.to} activeOptions={{ exact: true, includeSearch: false }}>
-          {way.label}
+      {ways.map((link) => (
+        <Link key={link.to} to={link.to} activeOptions={{ exact: true, includeSearch: false }}>
+          {link.label}
         </Link>
       ))}
     </nav>
@@ -22,7 +22,7 @@ export interface AreaPageProps {
   children: ReactNode;
 }
 
-/** One of them that is no list. */
+/** The page layout for an area's screens other than lists. */
 export function AreaPage({ title, actions, ways, children }: AreaPageProps & { ways: ReactNode }) {
   return (
     <Page title={title} actions={actions} ways={ways} bare>

@@ -29,30 +29,30 @@ const toneStyle = (tone: Tone): CSSProperties => ({
   ['--soft' as string]: `var(--hf-${tone}Soft)`,
 });
 
-interface MarkProps {
+interface ToneBadgeProps {
   tone: Tone;
   icon: Icon;
   label: string;
-  /** on a soft ground; otherwise only the icon has the colour */
+  /** adds a tinted background; otherwise only the icon is coloured */
   filled?: boolean;
-  /** may take several lines */
+  /** allows the label to wrap */
   wrap?: boolean;
 }
 
-/** A meaning: colour, icon and word together. */
-export function Mark({ tone, icon: Picture, label, filled = false, wrap = false }: MarkProps) {
+/** A badge that conveys its meaning by colour, icon and label together. */
+export function Mark({ tone, icon: BadgeIcon, label, filled = false, wrap = false }: ToneBadgeProps) {
   return (
     <span
       className={`${classes.badge ?? ''} ${(filled ? classes.filled : classes.plain) ?? ''} ${wrap ? (classes.wrap ?? '') : ''}`}
       style={toneStyle(tone)}
     >
-      <Picture size={14} stroke={2} aria-hidden />
+      <BadgeIcon size={14} stroke={2} aria-hidden />
       <span>{label}</span>
     </span>
   );
 }
 
-const phases: Record<string, [Tone, Icon]> = {
+const phaseStyles: Record<string, [Tone, Icon]> = {
   open: ['busy', IconCircle],
   paused: ['idle', IconPlayerPause],
   resolved: ['good', IconCircleCheck],
@@ -61,8 +61,8 @@ const phases: Record<string, [Tone, Icon]> = {
   merged: ['idle', IconArrowMerge],
 };
 
-/** States that say whether something is in use yet, and not how far work is. */
-const uses: Record<string, [Tone, Icon]> = {
+/** Styles for states that describe whether something is in use, as opposed to the progress of work. */
+const usageStyles: Record<string, [Tone, Icon]> = {
   pipeline: ['idle', IconCircleDashed],
   draft: ['idle', IconCircleDashed],
   review: ['busy', IconEye],
@@ -71,7 +71,7 @@ const uses: Record<string, [Tone, Icon]> = {
   retired: ['idle', IconArchive],
 };
 
-/** How far a record is. New work is an empty circle, work under way a busy one. */
+/** Shows a record's status. New work has an empty circle and work in progress a spinner icon. */
 export function StatusMark({
   status,
   label,
@@ -83,22 +83,22 @@ export function StatusMark({
   phase: string;
   filled?: boolean;
 }) {
-  const used = uses[status];
-  const [tone, icon] = used ?? phases[phase] ?? ['idle', IconCircleDotted];
+  const usageStyle = usageStyles[status];
+  const [tone, icon] = usageStyle ?? phaseStyles[phase] ?? ['idle', IconCircleDotted];
   const t = useText();
-  const fresh = phase === 'open' && status === 'new';
+  const isNew = phase === 'open' && status === 'new';
   return (
     <Mark
-      tone={fresh ? 'idle' : tone}
-      icon={phase === 'open' && !fresh && used === undefined ? IconLoader2 : icon}
+      tone={isNew ? 'idle' : tone}
+      icon={phase === 'open' && !isNew && usageStyle === undefined ? IconLoader2 : icon}
       label={phase === 'moved' ? t.moving.phase : phase === 'merged' ? t.merging.phase : t.common.word(label)}
       {...(filled === undefined ? {} : { filled })}
     />
   );
 }
 
-/** Priorities are keys of the configuration; what begins with 1 or sounds like it is the highest. */
-const levels: [RegExp, Tone, Icon][] = [
+/** Priority keys are configurable, so their style is chosen by pattern: "1", "p1" or "critical" is the highest. */
+const priorityStyles: [RegExp, Tone, Icon][] = [
   [/^(p?1|critical|urgent|very_high)/i, 'bad', IconAlertTriangleFilled],
   [/^(p?2|high)/i, 'risk', IconChevronsUp],
   [/^(p?3|medium|moderate|normal)/i, 'busy', IconEqual],
@@ -115,9 +115,9 @@ export function PriorityMark({
   priority: string;
   label: string;
   filled?: boolean;
-  /** shows the sign alone, which says its word to whoever asks */ bare?: boolean;
+  /** shows only the icon, with the label as a tooltip and for screen readers */ bare?: boolean;
 }) {
-  const found = levels.find(([pattern]) => pattern.test(priority));
+  const found = priorityStyles.find(([pattern]) => pattern.test(priority));
   const [, tone, icon] = found ?? [null, 'idle', IconChevronUp];
   const t = useText();
   if (bare)

@@ -8,21 +8,21 @@ export const WindowTitleContext = createContext((title: string) => {
 
 interface PageProps {
   title: string;
-  /** beside the title, such as how many */
+  /** shown next to the title */
   count?: ReactNode;
   /** between title and actions */
   tools?: ReactNode;
   actions?: ReactNode;
-  /** leaves scrolling and padding to the content */
+  /** the content handles its own scrolling and padding */
   bare?: boolean;
-  /** keeps lines at a length that reads well */
+  /** limits the content to a readable width */
   narrow?: boolean;
-  /** to the other screens of its area */
+  /** the navigation to the area's other screens */
   ways?: ReactNode;
   children: ReactNode;
 }
 
-/** One screen: a head with its name, figures and actions, and what it shows. */
+/** The layout of a screen: a header with title, count and actions above the content. */
 export function Page({ title, count, tools, actions, ways, bare = false, narrow = false, children }: PageProps) {
   const setWindowTitle = use(WindowTitleContext);
   useEffect(() => {

@@ -11,16 +11,16 @@ interface EmptyProps {
   icon?: Icon;
   action?: { label: string; run: () => void; key?: string };
   compact?: boolean;
-  /** it is all that the screen shows, so its title is the screen's */
+  /** it fills the screen, so its title is the main heading */
   screen?: boolean;
 }
 
-/** Nothing to show: one sentence, one button, one key. */
-export function Empty({ title, hint, icon: Picture, action, compact = false, screen = false }: EmptyProps) {
+/** An empty state with a title, an optional hint and an optional action. */
+export function Empty({ title, hint, icon: StateIcon, action, compact = false, screen = false }: EmptyProps) {
   const Title = screen ? 'h1' : 'div';
   return (
     <div className={`${classes.state ?? ''} ${compact ? (classes.compact ?? '') : ''}`}>
-      {Picture !== undefined && !compact && <Picture className={classes.icon} size={32} stroke={1.5} aria-hidden />}
+      {StateIcon !== undefined && !compact && <StateIcon className={classes.icon} size={32} stroke={1.5} aria-hidden />}
       <Title className={compact ? 'muted' : classes.title}>{title}</Title>
       {hint !== undefined && <div className={classes.text}>{hint}</div>}
       {action !== undefined && (
@@ -33,18 +33,18 @@ export function Empty({ title, hint, icon: Picture, action, compact = false, scr
   );
 }
 
-/** What went wrong, what it means and a way on; the code small at the end. */
+/** Shows an error with an explanation, a retry button and the error code. */
 export function ErrorState({ error, retry, screen = false }: { error: unknown; retry?: () => void; screen?: boolean }) {
   const t = useText();
   const Title = screen ? 'h1' : 'div';
   const { sentence, code } = describeError(error);
-  const away = code === 'unreachable';
-  const Picture = away ? IconPlugConnectedX : IconAlertTriangle;
+  const isUnreachable = code === 'unreachable';
+  const StateIcon = isUnreachable ? IconPlugConnectedX : IconAlertTriangle;
   return (
     <div className={classes.state} role="alert">
-      <Picture className={classes.bad} size={32} stroke={1.5} aria-hidden />
-      <Title className={classes.title}>{away ? t.errors.unreachableTitle : t.errors.loadFailed}</Title>
-      <div className={classes.text}>{away ? t.errors.unreachableHelp : t.errors.said(code, sentence)}</div>
+      <StateIcon className={classes.bad} size={32} stroke={1.5} aria-hidden />
+      <Title className={classes.title}>{isUnreachable ? t.errors.unreachableTitle : t.errors.loadFailed}</Title>
+      <div className={classes.text}>{isUnreachable ? t.errors.unreachableHelp : t.errors.said(code, sentence)}</div>
       {retry !== undefined && (
         <div className={classes.keys}>
           <Button variant="default" onClick={retry}>
@@ -68,7 +68,7 @@ export function ErrorState({ error, retry, screen = false }: { error: unknown; r
   );
 }
 
-/** Grey lines in place of what is about to come; only seen when the disk is slow. */
+/** Skeleton lines shown while data loads, which is only noticeable on a slow disk. */
 export function LoadingLines({ count = 6 }: { count?: number }) {
   const t = useText();
   return (
@@ -86,7 +86,7 @@ interface Loadable<T> {
   refetch: () => unknown;
 }
 
-/** Shows the data, or that it is on its way, or why it is not. Data once shown stays while it is fetched again. */
+/** Renders a query's data, a loading skeleton or its error. Data stays visible during a refetch. */
 export function Loaded<T>({
   query,
   children,

@@ -56,7 +56,7 @@ export const theme = createTheme({
   focusRing: 'auto',
   respectReducedMotion: true,
   components: {
-    // The smallest ones as high as a finger or a shaking hand needs.
+    // The smallest buttons are 24 px high, the minimum size of a touch target.
     Button: Button.extend({
       defaultProps: { size: 'xs' },
       vars: (_theme, { size }) => ({ root: size === 'compact-xs' ? { '--button-height': '24px' } : {} }),
@@ -86,7 +86,7 @@ export const theme = createTheme({
   },
 });
 
-/** The theme with words for the buttons that Mantine draws by itself. */
+/** Returns the theme with translated labels for Mantine's built-in close and clear buttons. */
 export function themeWith(words: { close: string; clear: string }): MantineThemeOverride {
   const clearButtonProps = { 'aria-label': words.clear };
   return mergeThemeOverrides(theme, {
@@ -118,7 +118,7 @@ function variablesOf(scheme: 'light' | 'dark'): Record<string, string> {
   };
 }
 
-/** Makes the tokens CSS variables: `--hf-<colour>`, `--hf-space-<n>`, `--hf-type-<size>` and the lengths of the frame. */
+/** Exposes the tokens as CSS variables: `--hf-<colour>`, `--hf-space-<n>`, `--hf-type-<size>` and the frame's dimensions. */
 export const cssVariables: CSSVariablesResolver = () => ({
   variables: {
     ...(Object.fromEntries(Object.entries(space).map(([n, v]) => [`--hf-space-${n}`, v])) as Record<string, string>),

@@ -1,6 +1,6 @@
 /**
- * Every colour, size and duration of the interface. Colours come in pairs of light and dark; text on its background
- * reaches WCAG AA (4.5:1). Lengths follow a 4 px grid.
+ * The design tokens: every colour, size and duration of the UI. Colours come in light and dark pairs, and text on its background meets WCAG
+ * AA (4.5:1). Lengths follow a 4 px grid.
  */
 export interface Pair {
   readonly light: string;
@@ -38,7 +38,7 @@ export const colors = {
   replySoft: pair('#f1f8f7', '#16272a'),
 } as const satisfies Record<string, Pair>;
 
-/** The accent as Mantine wants it: ten steps; 7 fills buttons in light, 8 in dark, both with white text above 4.5:1. */
+/** The accent as a ten-shade Mantine palette. Buttons use shade 7 in light mode and 8 in dark mode; white text exceeds 4.5:1 on both. */
 export const accentSteps = [
   '#e6f4f3',
   '#cfe7e5',
@@ -52,7 +52,7 @@ export const accentSteps = [
   '#084b4a',
 ] as const;
 
-/** Greys for what Mantine draws by itself: 4 is the line round inputs, at 3:1 against the page. */
+/** The greys for Mantine's own components. Shade 4 is the input border, at 3:1 against the page. */
 export const graySteps = [
   '#f5f7f8',
   '#eef1f3',
@@ -92,7 +92,7 @@ export const layout = {
   sidebar: '220px',
   sidebarFolded: '56px',
   topbar: '48px',
-  /** width from which a ticket has two columns */
+  /** the minimum width at which a ticket has two columns */
   twoColumns: '1100px',
   properties: '320px',
 } as const;
@@ -108,5 +108,5 @@ export const rowHeight = { comfortable: 36, compact: 28 } as const;
 
 export type ColorName = keyof typeof colors;
 
-/** What a colour means; each meaning also carries an icon and a word where it is shown. */
+/** A semantic colour. It is always accompanied by an icon and a label. */
 export type Tone = 'bad' | 'risk' | 'good' | 'busy' | 'idle' | 'accent';

@@ -1,6 +1,6 @@
 import { type RefObject, useEffect, useRef } from 'react';
 
-/** For a field that may begin with a text, such as a draft: one goes on at its end, where browsers begin at its start. */
+/** Returns a ref that places the caret at the end of a text area's initial text, such as a draft. Browsers place it at the start. */
 export function useCaretAtEnd(): RefObject<HTMLTextAreaElement | null> {
   const box = useRef<HTMLTextAreaElement>(null);
   useEffect(() => {

@@ -2,22 +2,22 @@ import { type Dispatch, type RefObject, type SetStateAction, useEffect, useEffec
 import { flushSync } from 'react-dom';
 import { heightOf, reveal, type Shown, shownAt } from '@/lib/virtualScroll';
 
-/** Rows that are drawn above and below those that are seen. */
-const beyond = 12;
+/** The number of extra rows rendered above and below the viewport. */
+const overscan = 12;
 
-interface ListOfRows {
-  /** the element that scrolls; it holds a head that stays, and under it the rows */
+interface VirtualRowsOptions {
+  /** the scrolling element, which contains a sticky header and the rows */
   scroller: RefObject<HTMLDivElement | null>;
   count: number;
-  /** height of a row, and of the head */
+  /** the heights in pixels of a row and of the header */
   size: number;
   head: number;
-  /** what is seen: a state of whoever reads the rows, which are not there before it is known */
+  /** the visible range; the caller owns this state because it needs it to fetch the rows */
   shown: Shown;
   setShown: Dispatch<SetStateAction<Shown>>;
 }
 
-/** Where a row is drawn. */
+/** The position of a rendered row. */
 export interface PlacedRow {
   index: number;
   size: number;
@@ -26,15 +26,15 @@ export interface PlacedRow {
 
 export interface DrawnRows {
   items: PlacedRow[];
-  /** of the element that holds the rows */
+  /** the height of the rows' container */
   height: number;
-  /** to be told when the element was scrolled */
+  /** must be called when the element scrolls */
   onScroll: () => void;
-  /** scrolls until a row is seen */
+  /** scrolls a row into view */
   reveal: (index: number) => void;
 }
 
-/** Rows that a list begins with, before it is known how high its window is. */
+/** Estimates the visible range before the viewport's height is known. */
 export const shownFrom = (scrolled: number, size: number): Shown => ({
   first: Math.floor(scrolled / size),
   last: Math.floor(scrolled / size) + 30,
@@ -43,48 +43,48 @@ export const shownFrom = (scrolled: number, size: number): Shown => ({
 
 const same = (a: Shown, b: Shown): boolean => a.first === b.first && a.last === b.last && a.shift === b.shift;
 
-/** Of a list that may be very long, the rows that are seen and some around them. */
-export function useRows({ scroller, count, size, head, shown, setShown }: ListOfRows): DrawnRows {
+/** Virtualises a long list by returning only the visible rows and a few around them. */
+export function useRows({ scroller, count, size, head, shown, setShown }: VirtualRowsOptions): DrawnRows {
   const extentOf = (element: HTMLDivElement) => ({ count, size, view: element.clientHeight - head });
-  const look = () => {
+  const measure = () => {
     const element = scroller.current;
     if (element === null) return;
     const next = shownAt(extentOf(element), element.scrollTop);
     setShown((before) => (same(before, next) ? before : next));
   };
-  const seen = useEffectEvent(look);
+  const onLayoutChange = useEffectEvent(measure);
   useLayoutEffect(() => {
-    seen();
+    onLayoutChange();
   }, [count, size]);
-  const there = count > 0;
+  const hasRows = count > 0;
   useEffect(() => {
     const element = scroller.current;
-    if (element === null || !there) return undefined;
+    if (element === null || !hasRows) return undefined;
     const observer = new ResizeObserver(() => {
-      seen();
+      onLayoutChange();
     });
     observer.observe(element);
     return () => {
       observer.disconnect();
     };
-  }, [scroller, there]);
+  }, [scroller, hasRows]);
 
   const items: PlacedRow[] = [];
-  for (let index = Math.max(0, shown.first - beyond); index <= Math.min(count - 1, shown.last + beyond); index++)
+  for (let index = Math.max(0, shown.first - overscan); index <= Math.min(count - 1, shown.last + overscan); index++)
     items.push({ index, size, start: index * size - shown.shift });
   return {
     items,
     height: heightOf({ count, size, view: 0 }),
-    // At once, so that rows scrolled into view are drawn in the frame that shows them.
+    // Update synchronously, so that new rows are rendered in the frame that scrolls them into view.
     onScroll: () => {
-      flushSync(look);
+      flushSync(measure);
     },
     reveal: (index) => {
       const element = scroller.current;
       if (element === null) return;
       const to = reveal(extentOf(element), element.scrollTop, index);
       if (to !== element.scrollTop) element.scrollTo({ top: to });
-      look();
+      measure();
     },
   };
 }

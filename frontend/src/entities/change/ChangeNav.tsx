@@ -2,7 +2,7 @@ import { useLanguage, useText } from '@/state/language';
 import { AreaWays } from '@/ui/area';
 import { useKind } from '@/records/kinds';
 
-/** From each screen of changes and releases to the others. */
+/** The navigation between the change, schedule, CAB meeting and release screens. */
 export function Ways() {
   const t = useText();
   const language = useLanguage();

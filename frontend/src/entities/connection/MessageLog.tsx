@@ -16,17 +16,17 @@ import { Mark } from '@/ui/badges';
 import { Section } from '@/ui/page';
 import { MorePart, usePart } from '@/ui/ShowMore';
 
-/** The mails and calls of a connection, or about a record. */
+/** Lists the emails and webhook calls of a connection or a record. */
 export function Traffic({ record }: { record: { id: string } }) {
   const t = useText();
   const language = useLanguage();
   const words = t.connections;
-  const part = usePart(useQuery(connectionQueries.traffic(record.id)).data?.lines ?? [], 5);
-  if (part.all === 0) return null;
+  const paging = usePart(useQuery(connectionQueries.traffic(record.id)).data?.lines ?? [], 5);
+  if (paging.all === 0) return null;
   return (
     <Section title={words.mails}>
       <ul className={shared.lines}>
-        {part.shown.map((line) => (
+        {paging.shown.map((line) => (
           <li key={line.record.id}>
             <div className={shared.wide}>
               {line.record.kind === 'mail' ? (
@@ -62,11 +62,12 @@ export function Traffic({ record }: { record: { id: string } }) {
           </li>
         ))}
       </ul>
-      <MorePart part={part} />
+      <MorePart part={paging} />
     </Section>
   );
 }
 
+/** Shows a calendar invitation received by email, with a button to plan it as a change. */
 export function Invitation({ line: { record, start, end } }: { line: TrafficLine }) {
   const t = useText();
   const language = useLanguage();
@@ -74,7 +75,7 @@ export function Invitation({ line: { record, start, end } }: { line: TrafficLine
   const change = useKind('change');
   if (start === undefined) return null;
   const plan = () => {
-    // A change that is half typed is not written over.
+    // Do not overwrite an existing draft of a change.
     if (readDraft('new-change') == null)
       writeDraft('new-change', { id: newId(), values: { title: record.title, start, end }, names: {} });
     void navigate({ to: change.form?.to ?? '' });

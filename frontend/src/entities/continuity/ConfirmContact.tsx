@@ -7,7 +7,7 @@ import { dayText } from '@/lib/time';
 import { useLanguage, useText } from '@/state/language';
 import { toastError } from '@/state/toasts';
 
-/** Where people say that their own number is right. */
+/** A form in which users confirm or correct their emergency phone number. */
 export function ConfirmContact({ own }: { own: Reach }) {
   const t = useText();
   const language = useLanguage();

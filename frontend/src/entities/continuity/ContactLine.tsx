@@ -1,7 +1,7 @@
 import type { Reach } from '@/bridge/api.gen';
 import classes from '@/ui/area.module.css';
 
-/** A person with the number to call. */
+/** Shows a person's name and phone number. */
 export function Reached({ reach }: { reach: Reach | undefined }) {
   if (reach === undefined) return null;
   return (

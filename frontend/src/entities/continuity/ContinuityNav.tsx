@@ -1,7 +1,7 @@
 import { useText } from '@/state/language';
 import { AreaPage, type AreaPageProps, AreaWays } from '@/ui/area';
 
-const ways = [
+const links = [
   ['overview', '/continuity'],
   ['status', '/continuity/status'],
   ['plans', '/continuity/plans'],
@@ -16,7 +16,7 @@ const ways = [
 export function Ways() {
   const t = useText();
   return (
-    <AreaWays label={t.continuity.title} ways={ways.map(([name, to]) => ({ to, label: t.continuity.ways[name] }))} />
+    <AreaWays label={t.continuity.title} ways={links.map(([name, to]) => ({ to, label: t.continuity.ways[name] }))} />
   );
 }
 

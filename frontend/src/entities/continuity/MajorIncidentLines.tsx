@@ -11,14 +11,14 @@ import { Mark } from '@/ui/badges';
 import classes from '@/ui/area.module.css';
 import { useOpening } from './useCreateAndOpen';
 
-/** What a major incident waits for, if anything. */
+/** Shows when a major incident's next status update or review is due, if either is. */
 export function MajorDue({ of: { updateDue, reviewDue } }: { of: OpenMajor }) {
   const t = useText();
   const language = useLanguage();
   const now = useNow();
   const due = new Date(updateDue ?? reviewDue ?? now);
-  const over = minutesPast(due, now);
-  const tone = over >= 0 ? 'bad' : 'idle';
+  const minutesOverdue = minutesPast(due, now);
+  const tone = minutesOverdue >= 0 ? 'bad' : 'idle';
   if (reviewDue !== undefined)
     return <Mark tone={tone} icon={IconClock} label={t.majors.reviewDue(dayText(due, language))} />;
   if (updateDue === undefined) return null;
@@ -26,12 +26,16 @@ export function MajorDue({ of: { updateDue, reviewDue } }: { of: OpenMajor }) {
     <Mark
       tone={tone}
       icon={IconClock}
-      label={over >= 0 ? t.majors.overdue(minutesText(over)) : t.majors.updateDue(clockTime(due, now, language))}
+      label={
+        minutesOverdue >= 0
+          ? t.majors.overdue(minutesText(minutesOverdue))
+          : t.majors.updateDue(clockTime(due, now, language))
+      }
     />
   );
 }
 
-/** Rounded, because the screen's own clock is up to 20 seconds behind. */
+/** Returns the minutes since a due time. It rounds because the UI's clock lags by up to 20 seconds. */
 export const minutesPast = (due: Date, now: Date): number => Math.round((now.getTime() - due.getTime()) / 60_000);
 
 export function MajorLines({ majors }: { majors: readonly OpenMajor[] }) {

@@ -12,8 +12,14 @@ import { Empty, Loaded } from '@/ui/states';
 import classes from '@/ui/area.module.css';
 import { StartButtons } from './StartButtons';
 
-/** The plans that can be started, with how far each can be trusted. */
-export function PlanList({ here = false, major }: { /** only those for this site */ here?: boolean; major?: string }) {
+/** Lists the continuity plans that can be activated, with the readiness of each. */
+export function PlanList({
+  here = false,
+  major,
+}: {
+  /** only the plans for this site */ here?: boolean;
+  major?: string;
+}) {
   const t = useText();
   const query = useQuery(continuityQueries.readiness());
   const plans = (query.data?.plans ?? []).filter((one) => one.here || !here);
@@ -28,7 +34,7 @@ export function PlanList({ here = false, major }: { /** only those for this site
               <li key={one.plan.id}>
                 <div className={classes.wide}>
                   <RecordLink record={one.plan} />
-                  <Trust one={one} />
+                  <ReadinessSummary one={one} />
                 </div>
                 {one.steps > 0 && <StartButtons plan={one.plan.id} major={major} />}
               </li>
@@ -40,7 +46,7 @@ export function PlanList({ here = false, major }: { /** only those for this site
   );
 }
 
-function Trust({ one }: { one: PlanReadiness }) {
+function ReadinessSummary({ one }: { one: PlanReadiness }) {
   const t = useText();
   const language = useLanguage();
   const now = useNow();
@@ -54,7 +60,7 @@ function Trust({ one }: { one: PlanReadiness }) {
     one.exercised !== undefined && t.continuity.exercised(dayText(new Date(one.exercised), language)),
     !overdue && due,
   ];
-  const doubts = [
+  const warnings = [
     one.exercised === undefined && t.continuity.never,
     overdue && due,
     one.rto > 0 && one.recovery > one.rto && t.continuity.over(minutesText(one.recovery - one.rto)),
@@ -63,7 +69,7 @@ function Trust({ one }: { one: PlanReadiness }) {
   return (
     <Group gap="0 12px">
       <span className="muted">{facts.filter(Boolean).join(' · ')}</span>
-      {doubts.length > 0 && <Mark tone="risk" icon={IconAlertTriangle} label={doubts.join(' · ')} wrap />}
+      {warnings.length > 0 && <Mark tone="risk" icon={IconAlertTriangle} label={warnings.join(' · ')} wrap />}
     </Group>
   );
 }

@@ -11,15 +11,15 @@ const occasions = [
   { occasion: 'real', key: '!' },
 ] as const;
 
-interface StartProps {
+interface ActivatePlanButtonsProps {
   plan: string;
-  /** the major incident that it is for, which is no exercise */
+  /** the major incident that the plan is activated for, which rules out an exercise */
   major?: string | undefined;
   keyboard?: boolean;
 }
 
-/** Starts a plan without a question: an event that was a mistake is called off. */
-export function StartButtons({ plan, major, keyboard = false }: StartProps) {
+/** Buttons to activate or exercise a plan. There is no confirmation, because a mistaken event can be cancelled. */
+export function StartButtons({ plan, major, keyboard = false }: ActivatePlanButtonsProps) {
   const t = useText();
   const start = useOpening((occasion: Occasion) => continuityApi.start(plan, { occasion, major }));
   const may = useKind('continuity_event').detail?.may.create === true;

@@ -4,16 +4,16 @@ import type { RecordView } from '@/bridge/api.gen';
 import { toastError } from '@/state/toasts';
 import { usePathOf } from '@/records/kinds';
 
-/** Has the program make a record, once however often it is asked meanwhile, and goes to its page. */
-export function useOpening<Wish = void>(make: (wish: Wish) => Promise<RecordView>): (wish: Wish) => void {
+/** Returns a function that creates a record and navigates to it. Calls are ignored while a request is pending. */
+export function useOpening<Input = void>(make: (input: Input) => Promise<RecordView>): (input: Input) => void {
   const navigate = useNavigate();
   const pathOf = usePathOf();
-  const making = useMutation({
+  const creation = useMutation({
     mutationFn: make,
     onSuccess: (record) => navigate({ to: pathOf(record) }),
     onError: toastError,
   });
-  return (wish) => {
-    if (!making.isPending) making.mutate(wish);
+  return (input) => {
+    if (!creation.isPending) creation.mutate(input);
   };
 }

@@ -10,7 +10,7 @@ import classes from './handover.module.css';
 import { HandOverButton } from './HandoverButton';
 import { Receipts } from './Receipts';
 
-/** What a person has in their hands, to be ticked off when they leave and taken back in one step. */
+/** Lists the assets assigned to a person, which can be selected and returned together, for example when the person leaves. */
 export function Holdings({ person }: { person: { id: string; title: string } }) {
   const t = useText();
   const [ticked, setTicked] = useState<readonly string[]>([]);

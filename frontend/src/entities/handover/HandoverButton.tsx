@@ -4,19 +4,20 @@ import { useText } from '@/state/language';
 import { Dialog } from '@/ui/Dialog';
 import { type Handed, HandOverForm } from './HandoverForm';
 
-interface HandOverProps extends Handed {
+interface HandoverButtonProps extends Handed {
   label?: string;
   disabled?: boolean;
 }
 
-/** The way to hand devices out or to take them back, with a signature. */
-export function HandOverButton({ label, disabled = false, ...handed }: HandOverProps) {
+/** Opens the dialog for handing out or taking back devices against a signature. */
+export function HandOverButton({ label, disabled = false, ...handover }: HandoverButtonProps) {
   const t = useText();
   const [open, setOpen] = useState(false);
-  const out = handed.direction === 'out';
-  const [only] = handed.devices;
-  const what = handed.devices.length === 1 && only !== undefined ? only.title : t.stock.devices(handed.devices.length);
-  const shut = () => {
+  const out = handover.direction === 'out';
+  const [only] = handover.devices;
+  const what =
+    handover.devices.length === 1 && only !== undefined ? only.title : t.stock.devices(handover.devices.length);
+  const close = () => {
     setOpen(false);
   };
   return (
@@ -33,11 +34,11 @@ export function HandOverButton({ label, disabled = false, ...handed }: HandOverP
       </Button>
       <Dialog
         opened={open}
-        onClose={shut}
+        onClose={close}
         title={out ? t.stock.handOutTitle(what) : t.stock.takeBackTitle(what)}
         closeOnClickOutside={false}
       >
-        {open && <HandOverForm {...handed} close={shut} />}
+        {open && <HandOverForm {...handover} close={close} />}
       </Dialog>
     </>
   );

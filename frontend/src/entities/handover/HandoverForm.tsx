@@ -16,15 +16,15 @@ import { useReceiptPaper } from './useReceiptPdf';
 export interface Handed {
   direction: 'out' | 'back';
   devices: readonly { id: string; title: string }[];
-  /** who has them, or gets them; null: still to be chosen */
+  /** the person who receives or returns the devices, or null if not chosen yet */
   person: { id: string; title: string } | null;
 }
 
-/** Says who gets which devices or gives them back, and has it signed. */
+/** Records the handover or return of devices and captures the person's signature. */
 export function HandOverForm({ direction, devices, person, close }: Handed & { close: () => void }) {
   const t = useText();
   const client = useQueryClient();
-  const savePaper = useReceiptPaper();
+  const saveReceipt = useReceiptPaper();
   const pad = useRef<Pad>(null);
   const [id] = useState(newId);
   const [who, setWho] = useState(person);
@@ -33,7 +33,7 @@ export function HandOverForm({ direction, devices, person, close }: Handed & { c
   const [busy, setBusy] = useState(false);
   const out = direction === 'out';
 
-  const hand = async () => {
+  const submit = async () => {
     if (who === null) return;
     setBusy(true);
     try {
@@ -45,16 +45,16 @@ export function HandOverForm({ direction, devices, person, close }: Handed & { c
         ...(until === '' ? {} : { until: storedDay(until) }),
         ...(location.trim() === '' ? {} : { location: location.trim() }),
       });
-      const drawn = await pad.current?.picture();
-      if (drawn !== undefined) {
-        const file = new File([drawn], `${t.stock.signedAs} ${who.title}.png`, { type: 'image/png' });
+      const signature = await pad.current?.picture();
+      if (signature !== undefined) {
+        const file = new File([signature], `${t.stock.signedAs} ${who.title}.png`, { type: 'image/png' });
         await attachFile(client, id, file, file.name, { signer: who.title, signed: receipt.title });
       }
       await client.invalidateQueries();
       toast({
         tone: 'good',
         sentence: `${out ? t.stock.handedOut : t.stock.takenBack}: ${receipt.title}`,
-        action: { label: t.stock.sheet, run: () => void savePaper(receipt) },
+        action: { label: t.stock.sheet, run: () => void saveReceipt(receipt) },
       });
       close();
     } catch (error) {
@@ -68,7 +68,7 @@ export function HandOverForm({ direction, devices, person, close }: Handed & { c
       className={classes.form}
       onSubmit={(event) => {
         event.preventDefault();
-        void hand();
+        void submit();
       }}
     >
       {devices.length > 1 && (

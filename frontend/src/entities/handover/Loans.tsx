@@ -12,7 +12,10 @@ import { HandOverButton } from './HandoverButton';
 
 const shownMax = 30;
 
-/** Devices that are lent out, next due first. With due, those that this person lent and that are to come back soon: nothing where there are none. */
+/**
+ * Lists loaned devices by due date. With `due`, it lists only the user's own loans that are due soon, and renders nothing if there are
+ * none.
+ */
 export function Loans({ due = false }: { due?: boolean }) {
   const t = useText();
   const language = useLanguage();
@@ -33,20 +36,20 @@ export function Loans({ due = false }: { due?: boolean }) {
           {data.rows.map((row) => {
             const [until, user] = [row.values['lent_until'], row.values['user']];
             const stored = typeof until === 'string' ? parseInstant(until) : null;
-            const back = stored === null ? null : dayMeant(stored);
-            const late = back !== null && daysBetween(now, back) < 0;
+            const dueDate = stored === null ? null : dayMeant(stored);
+            const late = dueDate !== null && daysBetween(now, dueDate) < 0;
             const person = typeof user === 'string' ? { id: user, title: row.words['user'] ?? '' } : null;
             return (
               <li key={row.id}>
                 <RecordLink record={row} className={classes.what ?? ''} />
                 <span className="muted">{person?.title}</span>
-                {back !== null && (
+                {dueDate !== null && (
                   <time
-                    dateTime={back.toISOString()}
-                    title={dayText(back, language)}
+                    dateTime={dueDate.toISOString()}
+                    title={dayText(dueDate, language)}
                     className={late ? classes.late : 'muted'}
                   >
-                    {relativeDay(back, now, language)}
+                    {relativeDay(dueDate, now, language)}
                   </time>
                 )}
                 <HandOverButton direction="back" devices={[row]} person={person} />

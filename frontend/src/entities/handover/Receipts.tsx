@@ -10,10 +10,10 @@ import { useReceiptPaper } from './useReceiptPdf';
 
 const shownMax = 8;
 
-/** What was handed out and given back, the newest first, each with its sheet; nothing where there is none. */
+/** Lists handover receipts, newest first, each with a PDF button. Renders nothing if there are none. */
 export function Receipts({ filter }: { filter: string }) {
   const t = useText();
-  const savePaper = useReceiptPaper();
+  const saveReceipt = useReceiptPaper();
   const request = { filter: [filter], sort: '-createdAt', fields: ['direction', 'person'] };
   const { data } = useQuery(queries.recordPage(['receipt'], request, 0, shownMax));
   if (data === undefined || data.rows.length === 0) return null;
@@ -27,7 +27,7 @@ export function Receipts({ filter }: { filter: string }) {
             </span>
             <RecordLink record={row} className="muted ellipsis" />
             <Ago at={row.createdAt} className="muted" />
-            <Button variant="subtle" size="compact-xs" onClick={() => void savePaper(row)}>
+            <Button variant="subtle" size="compact-xs" onClick={() => void saveReceipt(row)}>
               {t.stock.sheet}
             </Button>
           </li>

@@ -3,7 +3,7 @@ import { useLanguage, useText } from '@/state/language';
 import { readerOf } from '@/records/pdf/readerLocale';
 import { savePaper } from '@/records/pdf/savePdf';
 
-/** Saves the sheet of a receipt as a PDF. */
+/** Returns a function that saves a receipt as a PDF. */
 export function useReceiptPaper(): (receipt: { id: string; title: string }) => Promise<void> {
   const t = useText();
   const language = useLanguage();

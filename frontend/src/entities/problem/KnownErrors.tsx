@@ -8,30 +8,30 @@ import { Html } from '@/records/Html';
 import classes from './KnownErrors.module.css';
 import { numberOf, RecordLink } from '@/records/links';
 
-const lettersMin = 6;
-const settleMs = 250;
+const minQueryLength = 6;
+const debounceMs = 250;
 
 interface KnownErrorsProps {
-  /** what is being typed */
+  /** the text to search for */
   text: string;
   service: string;
-  /** the reply that they are offered for */
+  /** the current reply; workarounds that it already contains are hidden */
   written?: string;
-  /** takes over a workaround, such as into a reply */
+  /** inserts a workaround, for example into a reply */
   onUse?: (known: KnownError) => void;
-  /** says that this is what is behind it */
+  /** links the ticket to the problem */
   onChoose: (known: KnownError) => void;
-  /** the id of the problem that was chosen */
+  /** the ID of the selected problem */
   chosen?: string;
 }
 
-/** Problems with a workaround that sound like what somebody writes down, so that the caller is helped at once. */
+/** Suggests known errors whose description matches the typed text, so that the requester gets a workaround at once. */
 export function KnownErrors({ text, service, written, onUse, onChoose, chosen = '' }: KnownErrorsProps) {
   const t = useText();
-  const [q] = useDebouncedValue(text.trim(), settleMs);
-  const { data } = useQuery({ ...queries.knownErrors(q, service), enabled: q.length >= lettersMin });
+  const [q] = useDebouncedValue(text.trim(), debounceMs);
+  const { data } = useQuery({ ...queries.knownErrors(q, service), enabled: q.length >= minQueryLength });
   const offered = (data ?? []).filter((known) => written?.includes(known.text.trim()) !== true);
-  if (q.length < lettersMin || offered.length === 0) return null;
+  if (q.length < minQueryLength || offered.length === 0) return null;
   return (
     <section
       className={classes.known}

@@ -8,7 +8,7 @@ import type { SectionProps } from '@/records/feature';
 import { Section } from '@/ui/page';
 import { FigureTable } from './MetricTable';
 
-/** The prices or shares of a record over time, with the way to turn the newest change into a correction. */
+/** Shows a record's prices or cost shares over time, with a button that turns the latest edit into a correction. */
 export function BillingHistory({ record, edits }: SectionProps) {
   const t = useText();
   const words = t.figures.billing;

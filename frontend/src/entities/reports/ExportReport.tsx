@@ -7,7 +7,7 @@ import { toast, toastError } from '@/state/toasts';
 const formats = ['xlsx', 'csv'] as const;
 type Format = (typeof formats)[number];
 
-/** Saves a table of figures for a spreadsheet. */
+/** Exports a report table as XLSX or CSV. */
 export function SaveFigures({ title, address }: { title: string; address: (format: Format) => string }) {
   const t = useText();
   const save = (format: Format) => {

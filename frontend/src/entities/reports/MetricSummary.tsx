@@ -4,12 +4,12 @@ import classes from './reports.module.css';
 export interface Figure {
   label: string;
   value: ReactNode;
-  /** smaller, below the value */
+  /** shown in smaller type below the value */
   hint?: ReactNode;
   bad?: boolean;
 }
 
-/** Some figures beside each other, each under its name. */
+/** Shows a row of labelled metrics. */
 export function Figures({ figures }: { figures: readonly Figure[] }) {
   return (
     <dl className={classes.figures}>

@@ -3,18 +3,18 @@ import classes from './reports.module.css';
 
 export interface FigureColumn {
   label: string;
-  /** amounts and counts stand on the right */
+  /** the column is numeric and right-aligned */
   figure?: true;
 }
 
 export interface FigureRow {
   key: string;
   cells: readonly ReactNode[];
-  /** a sum of the others */
+  /** the row is a total */
   sum?: true;
 }
 
-/** A table of figures that is read from top to bottom, with its sums at the end. */
+/** A report table with totals at the end. */
 export function FigureTable({
   label,
   columns,
@@ -24,16 +24,16 @@ export function FigureTable({
   columns: readonly FigureColumn[];
   rows: readonly FigureRow[];
 }) {
-  const place = (i: number) => (columns[i]?.figure === true ? `num ${classes.right ?? ''}` : undefined);
+  const cellClass = (i: number) => (columns[i]?.figure === true ? `num ${classes.right ?? ''}` : undefined);
   return (
-    // A table that is wider than its place is scrolled, by keyboard too.
+    // Focusable so that a wide table can be scrolled with the keyboard.
     // eslint-disable-next-line jsx-a11y/no-noninteractive-tabindex
     <div className={classes.scroll} role="region" aria-label={label} tabIndex={0}>
       <table className={classes.table}>
         <thead>
           <tr>
             {columns.map((column, i) => (
-              <th key={column.label} scope="col" className={place(i)}>
+              <th key={column.label} scope="col" className={cellClass(i)}>
                 {column.label}
               </th>
             ))}
@@ -43,7 +43,7 @@ export function FigureTable({
           {rows.map((row) => (
             <tr key={row.key} className={row.sum === true ? classes.sum : undefined}>
               {row.cells.map((cell, i) => (
-                <td key={columns[i]?.label} className={place(i)}>
+                <td key={columns[i]?.label} className={cellClass(i)}>
                   {cell}
                 </td>
               ))}

@@ -8,7 +8,7 @@ const lights = {
   none: { tone: 'idle', icon: IconMinus },
 } as const;
 
-/** Whether something holds: by colour, sign and word. */
+/** A red, amber or green status, shown by colour, icon and label. */
 export function Light({ is, label }: { is: keyof typeof lights; label: string }) {
   return <Mark {...lights[is]} label={label} />;
 }

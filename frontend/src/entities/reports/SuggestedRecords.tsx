@@ -10,7 +10,7 @@ import shared from '@/ui/area.module.css';
 import { mayCreate, useKind, usePathOf } from '@/records/kinds';
 import classes from './reports.module.css';
 
-/** Records that the program suggests, each with its reason. */
+/** Lists records that the server suggests creating, each with its reason. */
 export function Proposed({ kind, route }: { kind: string; route: Parameters<typeof reportQueries.proposals>[0] }) {
   const t = useText();
   const language = useLanguage();
@@ -18,9 +18,9 @@ export function Proposed({ kind, route }: { kind: string; route: Parameters<type
   const pathOf = usePathOf();
   const may = mayCreate(useKind(kind));
   const proposals = useQuery(reportQueries.proposals(route, language)).data?.proposals ?? [];
-  const taking = useMutation({
+  const creation = useMutation({
     mutationFn: ({ id, fields }: Proposal) => api.create(kind, { id, fields }),
-    onSuccess: (made) => navigate({ to: pathOf(made) }),
+    onSuccess: (created) => navigate({ to: pathOf(created) }),
     onError: toastError,
   });
   if (proposals.length === 0 || !may) return null;
@@ -39,7 +39,7 @@ export function Proposed({ kind, route }: { kind: string; route: Parameters<type
               variant="default"
               aria-label={`${t.figures.takeUp}: ${one.title}`}
               onClick={() => {
-                taking.mutate(one);
+                creation.mutate(one);
               }}
             >
               {t.figures.takeUp}

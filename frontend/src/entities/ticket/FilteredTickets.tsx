@@ -12,19 +12,19 @@ import { TicketLines } from './TicketLines';
 
 const shownMax = 8;
 
-interface TicketsOfProps {
+interface FilteredTicketsProps {
   title: string;
   nothing: string;
   view: 'open' | 'all';
   filter: Omit<TicketFilters, 'import'>;
-  /** what else can be done here */
+  /** additional actions in the header */
   beside?: ReactNode;
-  /** tickets that belong here by a link, which the filter does not find */
+  /** tickets that are related by a link, which the filter does not find */
   linked?: readonly Row[];
 }
 
-/** The newest tickets of a filter, and the way to all of them. */
-export function TicketsOf({ title, nothing, view, filter, beside, linked = [] }: TicketsOfProps) {
+/** Lists the most recently edited tickets that match a filter, with a link to the full list. */
+export function TicketsOf({ title, nothing, view, filter, beside, linked = [] }: FilteredTicketsProps) {
   const t = useText();
   const request = { view, sort: '-changedAt', ...filter };
   const tickets = useQuery(queries.ticketPage(request, 0, shownMax));

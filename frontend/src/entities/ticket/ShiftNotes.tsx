@@ -11,15 +11,15 @@ import classes from './ShiftNotes.module.css';
 import { Html } from '@/records/Html';
 import { PendingDot } from '@/ui/PendingDot';
 
-/** What the last shift left, on top of everything until somebody has taken over; nothing where there is nothing. */
+/** Shows the handover notes of the previous shift until someone accepts them. */
 export function HandoverNotes() {
   const t = useText();
   const client = useQueryClient();
   const me = useMyself();
   const notes = useQuery(queries.handovers()).data?.notes ?? [];
-  const take = async (id: string) => {
+  const accept = async (id: string) => {
     if (me === null) return;
-    await client.fetchQuery(queries.detail(id)); // so that undoing knows how it was
+    await client.fetchQuery(queries.detail(id)); // so that undo knows the previous state
     const step = { op: 'transition', to: 'taken', from: 'waiting', with: { assignee: me.id } } as const;
     if (await saveEdit(client, id, 'transition', [step])) toast({ tone: 'good', sentence: t.handover.taken });
   };
@@ -33,7 +33,7 @@ export function HandoverNotes() {
           <Ago at={note.at} />
         </span>
         {note.pending && <PendingDot />}
-        <Button size="compact-sm" className={classes.take ?? ''} onClick={() => void take(note.id)}>
+        <Button size="compact-sm" className={classes.take ?? ''} onClick={() => void accept(note.id)}>
           {t.handover.take}
         </Button>
       </div>

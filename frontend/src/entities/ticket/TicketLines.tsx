@@ -12,7 +12,7 @@ import { PriorityMark, StatusMark } from '@/ui/badges';
 import { PendingDot } from '@/ui/PendingDot';
 import classes from './TicketLines.module.css';
 
-/** Tickets as short lines: how urgent, what, how far, until when. */
+/** A compact ticket list with priority, number, title, status and due date. */
 export function TicketLines({
   rows,
   label,
@@ -67,7 +67,7 @@ export function TicketLines({
     <ul className={classes.lines} aria-label={label}>
       {rows.map((row, i) => (
         <li key={row.id}>
-          <Line row={row} active={i === cursor} onOpen={onOpen} />
+          <TicketLine row={row} active={i === cursor} onOpen={onOpen} />
         </li>
       ))}
     </ul>
@@ -76,7 +76,7 @@ export function TicketLines({
 
 const riskMs = 4 * 3_600_000;
 
-function Line({ row, active, onOpen }: { row: Row; active: boolean; onOpen: () => void }) {
+function TicketLine({ row, active, onOpen }: { row: Row; active: boolean; onOpen: () => void }) {
   const t = useText();
   const now = useNow();
   const due = parseInstant(row.due);

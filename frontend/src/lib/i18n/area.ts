@@ -1,4 +1,4 @@
-/** The texts of one part of the interface; a function where a text depends on values. */
+/** The texts of one area of the UI. A text with parameters is a function. */
 export interface Texts {
   readonly [key: string]: string | ((...values: never[]) => string) | Texts;
 }
@@ -8,7 +8,7 @@ export interface Area<T extends Texts> {
   readonly de: T;
 }
 
-/** Pairs the languages of an area. A key that German lacks, or has too much, does not compile. */
+/** Pairs the English and German texts of an area. A missing or extra German key is a compile error. */
 export function area<T extends Texts>(en: T, de: NoInfer<T>): Area<T> {
   return { en, de };
 }
@@ -17,9 +17,9 @@ export function area<T extends Texts>(en: T, de: NoInfer<T>): Area<T> {
 export const count = (n: number, one: string, many: string): string =>
   `${n.toLocaleString('en')} ${n === 1 ? one : many}`;
 /** „1 Änderung“, „3 Änderungen“ */
-export const anzahl = (n: number, eins: string, viele: string): string =>
-  `${n.toLocaleString('de')} ${n === 1 ? eins : viele}`;
+export const anzahl = (n: number, one: string, many: string): string =>
+  `${n.toLocaleString('de')} ${n === 1 ? one : many}`;
 
-/** A name within an English sentence: "Problem" is a problem, "SLA" stays. */
+/** Lowercases a name for use inside an English sentence: "Problem" becomes "problem", but "SLA" is unchanged. */
 export const inSentence = (name: string): string =>
   /^[A-Z][a-z]/.test(name) ? name.charAt(0).toLowerCase() + name.slice(1) : name;

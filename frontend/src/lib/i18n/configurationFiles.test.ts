@@ -7,7 +7,7 @@ function findAll(files: string[], pattern: RegExp): string[] {
   return files.flatMap((file) => [...readFileSync(file, 'utf8').matchAll(pattern)].map((found) => found[1] ?? ''));
 }
 
-it('says in German what each file of the configuration may contain', () => {
+it('translates the description of each configuration file into German', () => {
   const ofEngine = findAll(['../backend/engine/config/shapes.go'], /^\t\t\{\w+, "([^"]+)"/gm);
   const sections = readdirSync('../backend/itsm', { recursive: true, encoding: 'utf8' })
     .filter((file) => /config[\\/]\w+\.go$/.test(file))

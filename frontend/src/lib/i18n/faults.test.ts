@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { faults, remedies, remedyOf } from './areas/faults';
 
-const top = join(import.meta.dirname, '../../../..');
+const repoRoot = join(import.meta.dirname, '../../../..');
 
-/** Codes that never reach a person who looks at the window, and why. */
-const elsewhere: Record<string, string> = {
+/** Error codes that never appear in the UI, with the reason. */
+const neverShown: Record<string, string> = {
   done: 'a session that ended in good order',
   no_window: 'said on the command line, where there is no window',
   data_incomplete: 'said by holdfast recover, which wants the window closed',
@@ -14,7 +14,7 @@ const elsewhere: Record<string, string> = {
   device_key_sealed: 'becomes wrong_key, which says what to put back',
 };
 
-/** Where the program makes codes: constants of faults and reasons, reasons and checks made in place. */
+/** Patterns for the places where the Go source defines codes: constants, and inline reasons and checks. */
 const patterns = [
   /\b(?:fault\.)?Code\s+= "([a-z_]+)"/g,
   /\bReason[A-Z]\w*\s+= "([a-z_]+)"/g,
@@ -26,24 +26,24 @@ const patterns = [
   /\bDevice(?:Revoked|Compromised)\s+= "([a-z_]+)"/g,
 ];
 
-/** Codes that the interface makes itself. */
-const own = ['unreachable', 'window'];
+/** Codes that the frontend defines itself. */
+const frontendCodes = ['unreachable', 'window'];
 
 const found = new Map<string, string>();
 
 beforeAll(() => {
   for (const folder of ['app', 'backend', 'sync']) {
-    for (const name of readdirSync(join(top, folder), { recursive: true, encoding: 'utf8' })) {
+    for (const name of readdirSync(join(repoRoot, folder), { recursive: true, encoding: 'utf8' })) {
       if (!name.endsWith('.go') || name.endsWith('_test.go') || /(^|\/)sim\/|nodetest|enroltest/.test(name)) continue;
-      const source = readFileSync(join(top, folder, name), 'utf8');
+      const source = readFileSync(join(repoRoot, folder, name), 'utf8');
       for (const pattern of patterns)
         for (const [, code] of source.matchAll(pattern)) if (code !== undefined) found.set(code, join(folder, name));
     }
   }
 });
 
-describe('every fault that the program can raise to the window', () => {
-  it('is found in its source', () => {
+describe('every error code that can reach the UI', () => {
+  it('is found in the Go source', () => {
     expect(found.size).toBeGreaterThan(70);
     for (const code of [
       'disk_full',
@@ -57,20 +57,22 @@ describe('every fault that the program can raise to the window', () => {
       expect([...found.keys()]).toContain(code);
   });
 
-  it('has a sentence and a button', () => {
+  it('has a message and a button', () => {
     const bare = [...found]
-      .filter(([code]) => !(code in faults) && !(code in elsewhere))
+      .filter(([code]) => !(code in faults) && !(code in neverShown))
       .map(([code, file]) => `${code} (${file})`);
     expect(bare).toEqual([]);
   });
 
   it('is still raised', () => {
     expect(
-      [...Object.keys(faults), ...Object.keys(elsewhere)].filter((code) => !found.has(code) && !own.includes(code)),
+      [...Object.keys(faults), ...Object.keys(neverShown)].filter(
+        (code) => !found.has(code) && !frontendCodes.includes(code),
+      ),
     ).toEqual([]);
   });
 
-  it.each(Object.entries(faults))('%s is said whole in both languages, with a button', (code, { en, de }) => {
+  it.each(Object.entries(faults))('%s has a full sentence and a button in both languages', (code, { en, de }) => {
     expect(en).toMatch(/^[A-Z].*\.$/);
     expect(de).toMatch(/^[A-ZÄÖÜ].*\.$/);
     expect(de).not.toBe(en);

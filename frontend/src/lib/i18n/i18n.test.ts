@@ -16,7 +16,7 @@ function each(visit: (path: string, en: unknown, de: unknown) => void): void {
 }
 
 describe('the catalogue', () => {
-  it('has words for everything in both languages', () => {
+  it('has every text in both languages', () => {
     const empty: string[] = [];
     each((path, en, de) => {
       if (en === '' || de === '' || typeof en !== typeof de) empty.push(path);
@@ -24,7 +24,7 @@ describe('the catalogue', () => {
     expect(empty).toEqual([]);
   });
 
-  it('never speaks of how it works inside', () => {
+  it('contains no implementation jargon', () => {
     const jargon = /\b(quorum|CSN|replica|FSM|CRDT|Raft|opcode)\b/i;
     const found: string[] = [];
     each((path, en, de) => {
@@ -34,7 +34,7 @@ describe('the catalogue', () => {
     expect(found).toEqual([]);
   });
 
-  it('counts in both languages', () => {
+  it('pluralises counts in both languages', () => {
     expect(textsIn('en').frame.chip.waiting(1)).toBe('1 change waiting');
     expect(textsIn('en').frame.chip.waiting(1200)).toBe('1,200 changes waiting');
     expect(textsIn('de').frame.chip.waiting(3)).toBe('3 Änderungen warten');
@@ -42,7 +42,7 @@ describe('the catalogue', () => {
 });
 
 describe('labels', () => {
-  it('names known fields in the language and unknown ones as the program does', () => {
+  it("translates known fields and keeps the server's label for others", () => {
     expect(fieldLabel(textsIn('de'), 'impact', 'Impact')).toBe('Auswirkung');
     expect(fieldLabel(textsIn('de'), 'closed_at', 'Closed at')).toBe('Geschlossen');
     expect([fieldLabel(textsIn('de'), 'title', 'Title'), fieldLabel(textsIn('de'), 'title', 'Name')]).toEqual([
@@ -54,13 +54,13 @@ describe('labels', () => {
     expect(actionLabel(textsIn('en'), 'custom')).toBe('custom');
   });
 
-  it('takes the system language where there is one', () => {
+  it('uses the system language if it is supported', () => {
     expect(systemLanguage(['fr-FR', 'de-AT', 'en'])).toBe('de');
     expect(systemLanguage(['fr'])).toBe('en');
     expect(systemLanguage([])).toBe('en');
   });
 
-  it('names fields within sentences too', () => {
+  it('translates field names inside sentences', () => {
     const missing = (language: 'en' | 'de', field: string) => {
       const t = textsIn(language);
       return t.exchange.without(fieldSaid(t, field));

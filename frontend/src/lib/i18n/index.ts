@@ -140,7 +140,7 @@ const areas = {
 };
 
 export type Language = 'en' | 'de';
-/** A text that stands where it is used, in both languages. */
+/** A text in both languages, defined where it is used instead of in the catalogue. */
 export type Words = Readonly<Record<Language, string>>;
 export type Catalogue = { readonly [A in keyof typeof areas]: (typeof areas)[A]['en'] };
 
@@ -152,12 +152,12 @@ function catalogueOf(language: Language): Catalogue {
 
 const catalogues: Record<Language, Catalogue> = { en: catalogueOf('en'), de: catalogueOf('de') };
 
-/** All texts of the interface in a language. */
+/** Returns the message catalogue of a language. */
 export function textsIn(language: Language): Catalogue {
   return catalogues[language];
 }
 
-/** The language a person's system asks for, English where it asks for none that we have. */
+/** Returns the first supported language among the system's preferences, or English. */
 export function systemLanguage(wanted: readonly string[]): Language {
   for (const tag of wanted) {
     const primary = tag.toLowerCase().split('-')[0];
@@ -166,30 +166,30 @@ export function systemLanguage(wanted: readonly string[]): Language {
   return 'en';
 }
 
-/** A field's name in the interface's language, or what the program calls it. */
+/** Returns a field's translated label, falling back to the server's label. */
 export function fieldLabel(t: Catalogue, name: string, label: string): string {
-  if (name === 'title' && label === 'Name') return t.common.name; // of people, teams, services: only what is written has a title
+  if (name === 'title' && label === 'Name') return t.common.name; // people, teams and services have a name instead of a title
   const [, own = label, unit = ''] = /^(.+?)( \([^()]+\))?$/.exec(label) ?? [];
   return (t.fields as Record<string, string>)[name] ?? `${t.common.word(own)}${unit}`;
 }
 
-/** A field by what the program calls it within a sentence ("channel"), in the interface's language. */
-export function fieldSaid(t: Catalogue, said: string): string {
-  if (t === catalogues.en) return said;
+/** Translates a field name as it appears inside a server message, such as "channel". */
+export function fieldSaid(t: Catalogue, phrase: string): string {
+  if (t === catalogues.en) return phrase;
   const name = Object.entries(catalogues.en.fields).find(
-    ([, label]) => label.toLowerCase() === said.toLowerCase(),
+    ([, label]) => label.toLowerCase() === phrase.toLowerCase(),
   )?.[0];
-  if (name !== undefined) return fieldLabel(t, name, said);
-  const account = /^a name, as the table tells no more than the account (.+)$/.exec(said)?.[1];
-  return account === undefined ? said : t.exchange.accountOnly(account);
+  if (name !== undefined) return fieldLabel(t, name, phrase);
+  const account = /^a name, as the table tells no more than the account (.+)$/.exec(phrase)?.[1];
+  return account === undefined ? phrase : t.exchange.accountOnly(account);
 }
 
-/** What somebody did, after their name; the word that the edit carries where the catalogue has none. */
+/** Returns the past-tense phrase for an action, to follow its author's name. Unknown actions are returned unchanged. */
 export function didLabel(t: Catalogue, action: string): string {
   return (t.did as Record<string, string>)[action] ?? action;
 }
 
-/** An action's name in the interface's language, or the word that the edit carries. */
+/** Returns an action's translated name. Unknown actions are returned unchanged. */
 export function actionLabel(t: Catalogue, action: string): string {
   return (t.actions as Record<string, string>)[action] ?? action;
 }

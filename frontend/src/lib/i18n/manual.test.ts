@@ -2,15 +2,15 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 
-const top = join(import.meta.dirname, '../../../..');
+const repoRoot = join(import.meta.dirname, '../../../..');
 
 function filesIn(folder: string, named: RegExp): string[] {
-  return readdirSync(join(top, folder), { recursive: true, encoding: 'utf8' })
+  return readdirSync(join(repoRoot, folder), { recursive: true, encoding: 'utf8' })
     .filter((name) => named.test(name) && !/[._]test\./.test(name))
-    .map((name) => readFileSync(join(top, folder, name), 'utf8'));
+    .map((name) => readFileSync(join(repoRoot, folder, name), 'utf8'));
 }
 
-it('the manual calls buttons and screens as the program does', () => {
+it('the manual uses the same button and screen names as the app', () => {
   const program = [...filesIn('frontend/src', /\.tsx?$/), ...filesIn('backend', /\.go$/)].join('\n');
   const names = filesIn('build/docs/manual', /\.md$/).flatMap((page) =>
     [...page.matchAll(/\*([^*\n]+)\*/g)].map((found) => found[1] ?? ''),

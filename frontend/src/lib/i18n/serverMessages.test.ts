@@ -5,10 +5,10 @@ import { germanFinding, germanMessage, translatedFindings } from './areas/findin
 import { germanImportReason, translatedReasons } from './areas/importReasons';
 import { germanSentence, germanWord, translatedSentences, translatedWords } from './areas/serverMessages';
 
-const top = join(import.meta.dirname, '../../../..');
+const repoRoot = join(import.meta.dirname, '../../../..');
 let source = '';
 
-/** All of the program, without its tests. */
+/** Returns the paths of the Go files in a folder, excluding tests. */
 function goFiles(folder: string): string[] {
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.go') && !name.endsWith('_test.go'))
@@ -17,20 +17,20 @@ function goFiles(folder: string): string[] {
 
 beforeAll(() => {
   source = ['app', 'backend', 'sync']
-    .flatMap((folder) => goFiles(join(top, folder)))
+    .flatMap((folder) => goFiles(join(repoRoot, folder)))
     .map((file) => readFileSync(file, 'utf8'))
     .join('\n');
 });
 
-describe('the sentences of the program in German', () => {
-  it('translate what the program still says', () => {
+describe('the German translations of server messages', () => {
+  it('only cover messages that still exist', () => {
     const counted = /^\d+ change/;
-    const said = (words: string) =>
+    const isInSource = (words: string) =>
       source.includes(JSON.stringify(words)) ||
       source.includes(JSON.stringify(words.replace(/\.$/, ''))) ||
       counted.test(words);
-    expect(translatedSentences.filter((one) => !said(one))).toEqual([]);
-    expect(translatedWords.filter((one) => !said(one))).toEqual([]);
+    expect(translatedSentences.filter((one) => !isInSource(one))).toEqual([]);
+    expect(translatedWords.filter((one) => !isInSource(one))).toEqual([]);
   });
 
   it.each([
@@ -86,7 +86,7 @@ describe('the sentences of the program in German', () => {
       'The last backup is 12 days old. Make a new one.',
       'Das letzte Backup ist 12 Tage alt. Machen Sie ein neues.',
     ],
-  ])('say %s: %s', (code, english, german) => {
+  ])('translate %s: %s', (code, english, german) => {
     expect(germanSentence(code, english)).toBe(german);
   });
 });
@@ -98,12 +98,12 @@ it.each([
     '✓ Lösung: 1 Arbeitstag, Tagesende, Nächste Meldung: 30 Minuten',
   ],
   ['Resolution: 2 hours of waiting', 'Resolution: 2 hours of waiting'],
-])('the broken promise %j in German', (said, german) => {
+])('translates the SLA breach %j into German', (said, german) => {
   expect(germanWord(said)).toBe(german);
 });
 
-describe('what is found in the configuration and in imports, in German', () => {
-  it('translates what the program still says', () => {
+describe('the German translations of configuration findings and import errors', () => {
+  it('only cover messages that still exist', () => {
     const pieces = (format: string) => format.split(/%[qsd]/);
     const gone = [...translatedFindings, ...translatedReasons].filter(
       (format) => !pieces(format).every((piece) => source.includes(piece)),
@@ -141,7 +141,7 @@ describe('what is found in the configuration and in imports, in German', () => {
     expect(germanImportReason(english)).toBe(german);
   });
 
-  it("translates its own lines of the history, and nobody else's", () => {
+  it('cover generated commit messages but not those written by users', () => {
     expect(source).toContain('"Edit "+name');
     expect(germanMessage('Edit sla/standard.yaml')).toBe('sla/standard.yaml ändern');
     expect(germanMessage('Edit the office hours')).toBe('Edit the office hours');

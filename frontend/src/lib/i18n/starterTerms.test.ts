@@ -18,17 +18,17 @@ const areas = [
   'templates/kinds',
   'workflows',
 ];
-const worded = /^\s*(?:- )?(?:label|means|description): (.+)$/;
-const listed = /^\s*subcategories: \[(.+)\]$/;
+const labelLine = /^\s*(?:- )?(?:label|means|description): (.+)$/;
+const subcategoriesLine = /^\s*subcategories: \[(.+)\]$/;
 
-/** What the files call things, in their own words. A template's description is part of a ticket and not a name. */
-function wordsOf(file: string): string[] {
+/** Returns the labels in a starter pack file. A template's description is ticket content and is skipped. */
+function labelsIn(file: string): string[] {
   return readFileSync(file, 'utf8')
     .split('\n')
     .flatMap((line) => {
       if (/description:/.test(line) && file.includes('templates')) return [];
-      const named = worded.exec(line)?.[1];
-      return named !== undefined ? [named.replaceAll('"', '')] : (listed.exec(line)?.[1]?.split(', ') ?? []);
+      const named = labelLine.exec(line)?.[1];
+      return named !== undefined ? [named.replaceAll('"', '')] : (subcategoriesLine.exec(line)?.[1]?.split(', ') ?? []);
     });
 }
 
@@ -39,38 +39,38 @@ const files = areas.flatMap((area) =>
         .filter((name) => name.endsWith('.yaml'))
         .map((name) => join(area, name)),
 );
-const words = [...new Set(files.flatMap((file) => wordsOf(join(starter, file))))];
+const words = [...new Set(files.flatMap((file) => labelsIn(join(starter, file))))];
 
-describe('the words of the starter pack', () => {
-  it('are all there in German', () => {
+describe('the labels of the starter pack', () => {
+  it('all have a German translation', () => {
     expect(words.length).toBeGreaterThan(100);
     expect(words.filter((word) => !(word in starterWords))).toEqual([]);
   });
 
-  it('are those of the files that a German site begins with', () => {
+  it('match the German starter pack', () => {
     const german = `${starter}-de`;
-    const said = files.flatMap((file) => (existsSync(join(german, file)) ? wordsOf(join(german, file)) : []));
+    const germanLabels = files.flatMap((file) => (existsSync(join(german, file)) ? labelsIn(join(german, file)) : []));
     const known = new Set(Object.values(starterWords));
-    expect(said.length).toBeGreaterThan(100);
-    expect(said.filter((word) => !known.has(word))).toEqual([]);
+    expect(germanLabels.length).toBeGreaterThan(100);
+    expect(germanLabels.filter((word) => !known.has(word))).toEqual([]);
     expect(textsIn('en').common.word('Zurückgestellt')).toBe('On hold');
     expect(textsIn('en').common.word('Sehr niedrig')).toBe('Very low');
   });
 
-  it('stay as they are in English, and where a site has its own word', () => {
+  it('are unchanged in English and when a site has customised them', () => {
     expect(textsIn('de').common.word('On hold')).toBe('Zurückgestellt');
     expect(textsIn('en').common.word('On hold')).toBe('On hold');
     expect(textsIn('de').common.word('Parked with the vendor')).toBe('Parked with the vendor');
   });
 
-  it('are translated within what the program says', () => {
+  it('are translated inside server messages', () => {
     expect(
       textsIn('de').errors.said('transition_refused', 'It is Closed by now, so it cannot become In progress.'),
     ).toBe('Es ist inzwischen „Geschlossen“ und kann nicht „In Arbeit“ werden.');
   });
 });
 
-it('has German words for who approves, and for the days that a clock counted', () => {
+it('translates approver groups and the days that an SLA counted into German', () => {
   const { common, errors } = textsIn('de');
   expect(common.word('Owner of the service')).toBe('Verantwortlich für den Service');
   expect(errors.said('', 'Counted: Fri 2026-12-25 08:00 to Mon 2026-12-28 09:00.')).toBe(

@@ -10,16 +10,16 @@ import classes from './approval.module.css';
 import { Reassign } from './Reassign';
 import { Vote } from './Vote';
 
-const looks = {
+const outcomeStyles = {
   waiting: ['busy', IconClock],
   approved: ['good', IconCheck],
   refused: ['bad', IconX],
 } as const;
 
-/** Who has to agree to what a record asks for, who has, and until when; with the way to decide for whoever is asked. */
+/** Shows a record's approvers, their votes and the deadline, with voting buttons if the user may vote. */
 export function ApprovalCard({ id, approval }: { id: string; approval: ApprovalView }) {
   const t = useText();
-  const [tone, icon] = looks[approval.outcome];
+  const [tone, icon] = outcomeStyles[approval.outcome];
   return (
     <section className={classes.card} aria-label={t.requests.title}>
       <div className={classes.head}>
@@ -54,11 +54,11 @@ export function ApprovalCard({ id, approval }: { id: string; approval: ApprovalV
           </div>
           <ul className={classes.people}>
             {group.people.map((voter) => (
-              <Answer key={voter.person.id} voter={voter}>
+              <VoterRow key={voter.person.id} voter={voter}>
                 {group.outcome === 'waiting' && approval.reassignable?.includes(voter.person.id) === true && (
                   <Reassign id={id} approver={voter.person} />
                 )}
-              </Answer>
+              </VoterRow>
             ))}
           </ul>
         </div>
@@ -74,7 +74,7 @@ export function ApprovalCard({ id, approval }: { id: string; approval: ApprovalV
   );
 }
 
-function Answer({ voter, children }: { voter: Voter; children: ReactNode }) {
+function VoterRow({ voter, children }: { voter: Voter; children: ReactNode }) {
   const t = useText();
   return (
     <li>

@@ -4,7 +4,7 @@ import type { DifferenceView } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { Differences } from '../fields/FieldDiff';
 
-/** What is different from what was decided on last. */
+/** Shows the fields that were edited after the last approval decision. */
 export function SinceDecided({ changed }: { changed: readonly DifferenceView[] }) {
   const t = useText();
   if (changed.length === 0) return null;

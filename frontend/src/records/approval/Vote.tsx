@@ -10,18 +10,18 @@ import { toast, toastError } from '@/state/toasts';
 import classes from './approval.module.css';
 
 interface VoteProps {
-  /** the record that it is about */
+  /** the ID of the record to vote on */
   id: string;
-  /** what it is called, where several stand below each other */
+  /** the record's name, added to the buttons' accessible names when several votes are listed */
   about?: string;
   approval: ApprovalView;
-  /** y approves and d refuses */
+  /** enables the shortcuts y (approve) and d (reject) */
   keyboard?: boolean;
-  /** the meeting of the board in which it is said */
+  /** the ID of the CAB meeting in which the vote is cast */
   meeting?: string;
 }
 
-/** Approves, or refuses with a reason, what is shown. */
+/** Buttons to approve a record, or to reject it with a reason. */
 export function Vote({ id, about, approval, keyboard = false, meeting }: VoteProps) {
   const t = useText();
   const client = useQueryClient();
@@ -33,8 +33,8 @@ export function Vote({ id, about, approval, keyboard = false, meeting }: VotePro
     if (busy) return;
     setBusy(true);
     try {
-      const said = { approve, reason: approve ? '' : reason, round: approval.round };
-      updateCachedRecord(client, await api.vote(id, meeting === undefined ? said : { ...said, meeting }));
+      const ballot = { approve, reason: approve ? '' : reason, round: approval.round };
+      updateCachedRecord(client, await api.vote(id, meeting === undefined ? ballot : { ...ballot, meeting }));
       toast({ tone: 'good', sentence: approve ? t.requests.approved : t.requests.refused });
     } catch (error) {
       toastError(error);
@@ -58,7 +58,7 @@ export function Vote({ id, about, approval, keyboard = false, meeting }: VotePro
         {key}
       </Kbd>
     ) : undefined;
-  const named = (label: string) => (about === undefined ? undefined : `${label}: ${about}`);
+  const accessibleName = (label: string) => (about === undefined ? undefined : `${label}: ${about}`);
   if (refusing)
     return (
       <form
@@ -101,7 +101,7 @@ export function Vote({ id, about, approval, keyboard = false, meeting }: VotePro
       <Button
         size="compact-sm"
         loading={busy}
-        aria-label={named(t.requests.approve)}
+        aria-label={accessibleName(t.requests.approve)}
         rightSection={hint('Y')}
         onClick={() => void vote(true)}
       >
@@ -111,7 +111,7 @@ export function Vote({ id, about, approval, keyboard = false, meeting }: VotePro
         size="compact-sm"
         variant="default"
         disabled={busy}
-        aria-label={named(t.requests.refuse)}
+        aria-label={accessibleName(t.requests.refuse)}
         rightSection={hint('D')}
         onClick={refuse}
       >

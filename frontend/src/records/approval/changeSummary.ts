@@ -2,7 +2,7 @@ import type { ChangeBrief } from '@/bridge/api.gen';
 import type { Catalogue, Language } from '@/lib/i18n';
 import { dateOrTime } from '@/lib/time';
 
-/** A change in one line, for whoever decides on it without opening it. */
+/** Summarises a change in one line, for approvers who vote without opening it. */
 export const briefWords = (
   t: Catalogue,
   language: Language,

@@ -21,21 +21,21 @@ import { type Incoming, useIncoming } from './useDroppedFiles';
 import { saveAttachment } from './saveAttachment';
 import classes from './attachments.module.css';
 
-/** The files of a record: attach by button, key, drop or paste; see what is here and what is on its way. */
+/** Lists a record's attachments and running uploads. Files are added by button, shortcut, drop or paste. */
 export function Attachments({ id }: { id: string }) {
   const t = useText();
   const client = useQueryClient();
   const { data } = useQuery(queries.attachments(id));
   const picker = useRef<HTMLInputElement>(null);
   const [shown, setShown] = useState<Attachment | null>(null);
-  const here = useStore(uploads).filter((one) => one.record === id);
-  const take = (files: Incoming[]) => {
+  const recordUploads = useStore(uploads).filter((one) => one.record === id);
+  const attachAll = (files: Incoming[]) => {
     void Promise.all(files.map(({ file, name }) => attachFile(client, id, file, name))).then((all) => {
       const attached = all.filter(Boolean).length;
       if (attached > 0) toast({ tone: 'good', sentence: t.attachments.attached(attached) });
     });
   };
-  const over = useIncoming(t.attachments.screenshot, take, () => {
+  const isDraggingOver = useIncoming(t.attachments.screenshot, attachAll, () => {
     toast({ tone: 'bad', sentence: t.attachments.noFolder });
   });
   const pick = () => picker.current?.click();
@@ -63,7 +63,7 @@ export function Attachments({ id }: { id: string }) {
           tabIndex={-1}
           aria-label={t.attachments.attach}
           onChange={(e) => {
-            take([...(e.currentTarget.files ?? [])].map((file) => ({ file, name: file.name })));
+            attachAll([...(e.currentTarget.files ?? [])].map((file) => ({ file, name: file.name })));
             e.currentTarget.value = '';
           }}
         />
@@ -71,7 +71,7 @@ export function Attachments({ id }: { id: string }) {
       {files.length > 0 && (
         <ul className={classes.list} aria-label={t.attachments.list}>
           {files.map((one) => (
-            <Row
+            <AttachmentRow
               key={one.item}
               id={one.on?.id ?? id}
               file={one}
@@ -82,14 +82,14 @@ export function Attachments({ id }: { id: string }) {
           ))}
         </ul>
       )}
-      {here.length > 0 && (
+      {recordUploads.length > 0 && (
         <ul className={classes.list} aria-label={t.attachments.sending}>
-          {here.map((one) => (
-            <SendingRow key={one.item} one={one} />
+          {recordUploads.map((one) => (
+            <UploadRow key={one.item} one={one} />
           ))}
         </ul>
       )}
-      {over && (
+      {isDraggingOver && (
         <div className={classes.drop} role="status">
           {t.attachments.drop}
         </div>
@@ -110,7 +110,7 @@ export function Attachments({ id }: { id: string }) {
   );
 }
 
-function Row({ id, file, show }: { id: string; file: Attachment; show: () => void }) {
+function AttachmentRow({ id, file, show }: { id: string; file: Attachment; show: () => void }) {
   const t = useText();
   const language = useLanguage();
   const save = () => {
@@ -140,7 +140,7 @@ function Row({ id, file, show }: { id: string; file: Attachment; show: () => voi
           <Ago at={file.at} />
           {file.on !== undefined && <RecordLink record={file.on}>{file.on.number ?? file.on.title}</RecordLink>}
         </span>
-        {!ready && <Arriving file={file} />}
+        {!ready && <DownloadProgress file={file} />}
       </div>
       <span className={classes.actions}>
         {ready ? (
@@ -148,7 +148,7 @@ function Row({ id, file, show }: { id: string; file: Attachment; show: () => voi
             <IconDownload size={16} stroke={1.5} />
           </ActionIcon>
         ) : (
-          file.state === 'elsewhere' && <Fetch id={id} file={file} />
+          file.state === 'elsewhere' && <FetchButton id={id} file={file} />
         )}
         {!file.pending && <RemoveForGood record={id} field="attachments" item={file.item} what={file.name} />}
       </span>
@@ -156,8 +156,8 @@ function Row({ id, file, show }: { id: string; file: Attachment; show: () => voi
   );
 }
 
-/** How much of a file has come, and what it waits for. */
-function Arriving({ file }: { file: Attachment }) {
+/** Shows the download progress of an attachment, or what the download is waiting for. */
+function DownloadProgress({ file }: { file: Attachment }) {
   const t = useText();
   const language = useLanguage();
   const [part, whole] = fileShare(file.received, file.size, language);
@@ -183,7 +183,7 @@ function Arriving({ file }: { file: Attachment }) {
   );
 }
 
-function Fetch({ id, file }: { id: string; file: Attachment }) {
+function FetchButton({ id, file }: { id: string; file: Attachment }) {
   const t = useText();
   const client = useQueryClient();
   const fetchNow = () => {
@@ -196,7 +196,7 @@ function Fetch({ id, file }: { id: string; file: Attachment }) {
   );
 }
 
-function SendingRow({ one }: { one: PendingUpload }) {
+function UploadRow({ one }: { one: PendingUpload }) {
   const t = useText();
   const client = useQueryClient();
   const language = useLanguage();

@@ -7,20 +7,20 @@ import { toast } from '@/state/toasts';
 import classes from './attachments.module.css';
 import { type Incoming, useIncoming } from './useDroppedFiles';
 
-interface WaitingFilesProps {
+interface PendingFilesProps {
   files: readonly Incoming[];
   onChange: (files: Incoming[]) => void;
 }
 
-/** Files for a record that is not made yet: chosen, dropped or pasted into its form, and attached once it is there. */
-export function WaitingFiles({ files, onChange }: WaitingFilesProps) {
+/** Collects files in the form of a new record. The caller attaches them once the record exists. */
+export function WaitingFiles({ files, onChange }: PendingFilesProps) {
   const t = useText();
   const language = useLanguage();
   const picker = useRef<HTMLInputElement>(null);
-  const take = (more: Incoming[]) => {
+  const addFiles = (more: Incoming[]) => {
     onChange([...files, ...more]);
   };
-  const over = useIncoming(t.attachments.screenshot, take, () => {
+  const isDraggingOver = useIncoming(t.attachments.screenshot, addFiles, () => {
     toast({ tone: 'bad', sentence: t.attachments.noFolder });
   });
   return (
@@ -43,7 +43,7 @@ export function WaitingFiles({ files, onChange }: WaitingFilesProps) {
           tabIndex={-1}
           aria-label={t.attachments.attach}
           onChange={(e) => {
-            take([...(e.currentTarget.files ?? [])].map((file) => ({ file, name: file.name })));
+            addFiles([...(e.currentTarget.files ?? [])].map((file) => ({ file, name: file.name })));
             e.currentTarget.value = '';
           }}
         />
@@ -70,7 +70,7 @@ export function WaitingFiles({ files, onChange }: WaitingFilesProps) {
           ))}
         </ul>
       )}
-      {over && (
+      {isDraggingOver && (
         <div className={classes.drop} role="status">
           {t.attachments.drop}
         </div>

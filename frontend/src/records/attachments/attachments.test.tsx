@@ -7,7 +7,7 @@ import { uploads } from '@/state/uploads';
 import { ana, problem, program, show } from '@test/world';
 import { Attachments } from './Attachments';
 
-const attached = (part: Partial<Attachment> = {}): Attachment => ({
+const makeAttachment = (part: Partial<Attachment> = {}): Attachment => ({
   item: 'f1',
   name: 'photo.png',
   media: 'image/png',
@@ -23,7 +23,7 @@ const attached = (part: Partial<Attachment> = {}): Attachment => ({
 });
 const path = '/records/r1/attachments';
 
-// The tests' browser has no Blob.arrayBuffer.
+// jsdom has no Blob.arrayBuffer.
 if (!('arrayBuffer' in Blob.prototype)) {
   Object.defineProperty(Blob.prototype, 'arrayBuffer', {
     value(this: Blob) {
@@ -44,9 +44,9 @@ afterEach(() => {
   window.removeEventListener('keydown', handleKey);
 });
 
-/** A program that takes files in and remembers what came; fail refuses the n-th piece once. */
-function taking(files: Attachment[], fail?: { piece: number; answer: () => Response }) {
-  const came = Object.assign([] as number[], { sums: [] as string[] });
+/** Mocks the upload API and returns the sizes and checksums that it receives. With `fail`, the n-th chunk is rejected once. */
+function mockUploadApi(files: Attachment[], fail?: { piece: number; answer: () => Response }) {
+  const chunkSizes = Object.assign([] as number[], { sums: [] as string[] });
   let received = 0;
   let pieces = 0;
   const view = (): Upload => ({ item: 'x', name: 'x', received, attached: false });
@@ -70,27 +70,32 @@ function taking(files: Attachment[], fail?: { piece: number; answer: () => Respo
       if (body.offset !== received)
         return Promise.resolve(problem(409, 'conflict', 'The piece is in the wrong place.'));
       const bytes = atob(body.data ?? '').length;
-      came.push(bytes);
+      chunkSizes.push(bytes);
       received += bytes;
       return reply(view());
     }
-    if (pathname.endsWith('/attach')) came.sums.push(body.sha256 ?? '');
+    if (pathname.endsWith('/attach')) chunkSizes.sums.push(body.sha256 ?? '');
     if (pathname.endsWith('/attach'))
       files.push(
-        attached({ item: `f${String(files.length + 1)}`, name: body.name ?? '', size: body.size ?? 0, picture: false }),
+        makeAttachment({
+          item: `f${String(files.length + 1)}`,
+          name: body.name ?? '',
+          size: body.size ?? 0,
+          picture: false,
+        }),
       );
     return reply({ attachments: files });
   });
-  return came;
+  return chunkSizes;
 }
 
 describe('the attachments of a record', () => {
-  it('says of each file what it is, who attached it and where its bytes are', async () => {
+  it("shows each file's type, uploader and download state", async () => {
     program({
       [`GET ${path}`]: {
         attachments: [
-          attached(),
-          attached({
+          makeAttachment(),
+          makeAttachment({
             item: 'f2',
             name: 'disk.img',
             media: 'application/octet-stream',
@@ -98,7 +103,7 @@ describe('the attachments of a record', () => {
             received: 2_100_000,
             picture: false,
           }),
-          attached({ item: 'f3', name: 'old.zip', state: 'elsewhere', picture: false }),
+          makeAttachment({ item: 'f3', name: 'old.zip', state: 'elsewhere', picture: false }),
         ],
       },
     });
@@ -113,12 +118,12 @@ describe('the attachments of a record', () => {
     expect(within(rows[2] as HTMLElement).getByRole('button', { name: 'Fetch old.zip now' })).toBeVisible();
   });
 
-  it('shows a picture, and no other file, in place', async () => {
+  it('previews images but no other files', async () => {
     program({
       [`GET ${path}`]: {
         attachments: [
-          attached(),
-          attached({ item: 'f2', name: 'drawing.svg', media: 'image/svg+xml', picture: false }),
+          makeAttachment(),
+          makeAttachment({ item: 'f2', name: 'drawing.svg', media: 'image/svg+xml', picture: false }),
         ],
       },
     });
@@ -129,34 +134,34 @@ describe('the attachments of a record', () => {
     expect(within(dialog).getByRole('img', { name: 'photo.png' })).toHaveAttribute('src', `/api/v1${path}/f1/content`);
   });
 
-  it('asks for a file that this device does not keep', async () => {
-    const asked = program({
-      [`GET ${path}`]: { attachments: [attached({ state: 'elsewhere' })] },
-      [`POST ${path}/f1/fetch`]: { attachments: [attached({ state: 'coming' })] },
+  it('fetches a file that is not stored on this device', async () => {
+    const requests = program({
+      [`GET ${path}`]: { attachments: [makeAttachment({ state: 'elsewhere' })] },
+      [`POST ${path}/f1/fetch`]: { attachments: [makeAttachment({ state: 'coming' })] },
     });
     await show(<Attachments id="r1" />);
     await userEvent.click(await screen.findByRole('button', { name: 'Fetch photo.png now' }));
     expect(await screen.findByText(/on its way/)).toBeVisible();
-    expect(asked.some((one) => one.path === `${path}/f1/fetch`)).toBe(true);
+    expect(requests.some((one) => one.path === `${path}/f1/fetch`)).toBe(true);
   });
 
-  it('takes a pasted screenshot in pieces of 256 KiB', async () => {
-    const came = taking([]);
+  it('uploads a pasted screenshot in chunks of 256 KiB', async () => {
+    const chunkSizes = mockUploadApi([]);
     await show(<Attachments id="r1" />);
     const file = new File([new Uint8Array(600_000)], 'image.png', { type: 'image/png' });
     fireEvent.paste(window, { clipboardData: { files: [file], types: ['Files'] } });
     expect(await screen.findByText(/^Screenshot \d{4}-\d\d-\d\d \d\d\.\d\d\.\d\d\.png$/)).toBeVisible();
     await screen.findByRole('list', { name: 'Attached files' });
-    expect([...came]).toEqual([262_144, 262_144, 75_712]);
-    // of 600,000 zeros: what the program got must be what was pasted
-    expect(came.sums).toEqual(['1358f4ce65f0d1ed482d572e4eac6ea90d465c0ab878f477297474f8f23226c3']);
+    expect([...chunkSizes]).toEqual([262_144, 262_144, 75_712]);
+    // The SHA-256 of 600,000 zero bytes: the server must receive exactly what was pasted.
+    expect(chunkSizes.sums).toEqual(['1358f4ce65f0d1ed482d572e4eac6ea90d465c0ab878f477297474f8f23226c3']);
     expect(screen.queryByRole('list', { name: 'Being attached' })).toBeNull();
   });
 
-  it('lets those who may remove a file for good, and asks why first', async () => {
+  it('lets a permitted user erase a file permanently after giving a reason', async () => {
     const removed = vi.fn((one: { body: unknown }) => one.body);
     program({
-      [`GET ${path}`]: { attachments: [attached()] },
+      [`GET ${path}`]: { attachments: [makeAttachment()] },
       'GET /me': { person: ana, site: 'LYO', may: { 'record.redact': true } },
       'POST /records/r1/remove': removed,
     });
@@ -174,15 +179,15 @@ describe('the attachments of a record', () => {
     expect(removed.mock.calls[0]?.[0].body).toEqual({ field: 'attachments', item: 'f1', why: 'A password was shown.' });
   });
 
-  it('does not offer it to anybody else', async () => {
-    program({ [`GET ${path}`]: { attachments: [attached()] }, 'GET /me': { person: ana, site: 'LYO', may: {} } });
+  it('hides the erase button from other users', async () => {
+    program({ [`GET ${path}`]: { attachments: [makeAttachment()] }, 'GET /me': { person: ana, site: 'LYO', may: {} } });
     await show(<Attachments id="r1" />);
     await screen.findByRole('button', { name: 'Show photo.png' });
     expect(screen.queryByRole('button', { name: /Remove for good/ })).toBeNull();
   });
 
-  it('leaves a text alone that is pasted where one is written', async () => {
-    taking([]);
+  it('does not upload when text is pasted into a text field', async () => {
+    mockUploadApi([]);
     await show(
       <>
         <Attachments id="r1" />
@@ -195,8 +200,8 @@ describe('the attachments of a record', () => {
     expect(uploads.get()).toEqual([]);
   });
 
-  it('takes what is dropped on the window', async () => {
-    taking([]);
+  it('uploads files that are dropped on the window', async () => {
+    mockUploadApi([]);
     await show(<Attachments id="r1" />);
     const data = { types: ['Files'], items: [], files: [new File(['hello'], 'log.txt')] };
     fireEvent.dragOver(window, { dataTransfer: data });
@@ -206,8 +211,8 @@ describe('the attachments of a record', () => {
     expect(screen.queryByText('Drop to attach')).toBeNull();
   });
 
-  it('keeps a file that failed, says why, and goes on from where it was', async () => {
-    const came = taking([], {
+  it('keeps a failed upload, shows the error and resumes on retry', async () => {
+    const chunkSizes = mockUploadApi([], {
       piece: 2,
       answer: () => problem(507, 'disk_full', 'The disk is nearly full. Free some space.'),
     });
@@ -218,11 +223,11 @@ describe('the attachments of a record', () => {
     expect(await screen.findByRole('alert')).toHaveTextContent('The disk is nearly full. Free some space.');
     await userEvent.click(screen.getByRole('button', { name: 'Try again to attach log.bin' }));
     await screen.findByRole('list', { name: 'Attached files' });
-    expect([...came]).toEqual([262_144, 37_856]);
+    expect([...chunkSizes]).toEqual([262_144, 37_856]);
   });
 
-  it('opens the chooser with a key', async () => {
-    taking([]);
+  it('opens the file chooser with a shortcut', async () => {
+    mockUploadApi([]);
     await show(<Attachments id="r1" />);
     window.addEventListener('keydown', handleKey);
     const click = vi.spyOn(HTMLInputElement.prototype, 'click').mockImplementation(() => undefined);

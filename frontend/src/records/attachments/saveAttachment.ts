@@ -3,7 +3,7 @@ import { saveDownloads } from '@/bridge/window';
 import type { Catalogue } from '@/lib/i18n';
 import { toast, toastError } from '@/state/toasts';
 
-/** Saves a file of a record where the person wants it, and says where that was. */
+/** Saves an attachment to a location that the user picks, then shows that location in a toast. */
 export function saveAttachment(t: Catalogue, record: string, file: { item: string; name: string; media: string }) {
   const extensions = file.name.includes('.') ? [file.name.slice(file.name.lastIndexOf('.') + 1)] : [];
   const question = { title: t.attachments.save(file.name), name: file.name, kind: file.media, extensions };

@@ -6,7 +6,7 @@ export interface Incoming {
   name: string;
 }
 
-function isText(target: EventTarget | null): boolean {
+function isTextInput(target: EventTarget | null): boolean {
   return (
     target instanceof HTMLTextAreaElement ||
     (target instanceof HTMLElement && target.isContentEditable) ||
@@ -14,8 +14,8 @@ function isText(target: EventTarget | null): boolean {
   );
 }
 
-/** Pictures from the clipboard have no name of their own. */
-function named(file: File, screenshot: string): Incoming {
+/** Gives a pasted image a screenshot name, because clipboard images have no useful name. */
+function withFileName(file: File, screenshot: string): Incoming {
   const nameless = file.name === '' || /^image\.(png|jpe?g)$/i.test(file.name);
   return {
     file,
@@ -23,7 +23,10 @@ function named(file: File, screenshot: string): Incoming {
   };
 }
 
-/** Files that are pasted or dropped anywhere in the window while this is on the screen. Gives whether some are held over it. */
+/**
+ * Reports files that are pasted or dropped anywhere in the window while the component is mounted. Returns whether files are being dragged
+ * over the window.
+ */
 export function useIncoming(screenshot: string, take: (files: Incoming[]) => void, folder: () => void): boolean {
   const [over, setOver] = useState(false);
   const latest = useRef({ screenshot, take, folder });
@@ -31,17 +34,20 @@ export function useIncoming(screenshot: string, take: (files: Incoming[]) => voi
     latest.current = { screenshot, take, folder };
   });
   useEffect(() => {
-    const carries = (event: DragEvent) => event.dataTransfer?.types.includes('Files') === true;
+    const hasFiles = (event: DragEvent) => event.dataTransfer?.types.includes('Files') === true;
     const onPaste = (event: ClipboardEvent) => {
       const files = [...(event.clipboardData?.files ?? [])];
-      // A text that was copied with its picture is meant as text where one is written.
-      if (files.length === 0 || (isText(event.target) && event.clipboardData?.types.includes('text/plain') === true))
+      // If the clipboard holds both text and an image, a text input gets the text.
+      if (
+        files.length === 0 ||
+        (isTextInput(event.target) && event.clipboardData?.types.includes('text/plain') === true)
+      )
         return;
       event.preventDefault();
-      latest.current.take(files.map((file) => named(file, latest.current.screenshot)));
+      latest.current.take(files.map((file) => withFileName(file, latest.current.screenshot)));
     };
     const onDragOver = (event: DragEvent) => {
-      if (!carries(event)) return;
+      if (!hasFiles(event)) return;
       event.preventDefault();
       setOver(true);
     };
@@ -50,7 +56,7 @@ export function useIncoming(screenshot: string, take: (files: Incoming[]) => voi
     };
     const onDrop = (event: DragEvent) => {
       setOver(false);
-      if (!carries(event)) return;
+      if (!hasFiles(event)) return;
       event.preventDefault();
       const items = [...(event.dataTransfer?.items ?? [])].filter((item) => item.kind === 'file');
       if (items.some((item) => item.webkitGetAsEntry()?.isDirectory === true)) {

@@ -19,16 +19,16 @@ import { type DraftFile, useDraftFiles } from './useDraftFiles';
 export type ComposerKind = 'reply' | 'note';
 
 interface Draft {
-  /** made once for each text, so that sending again after an error says it once */
+  /** the entry's ID, generated once per draft so that a retry does not create a duplicate */
   item: string;
   text: string;
-  /** what is changed with it, as a ready reply brought it along */
+  /** the field edits that came with a canned response, and their descriptions */
   along?: { changes: ChangeWish[]; says: string[] };
   mentions?: Mention[];
   files?: DraftFile[];
 }
 
-/** A reply or note as it is stored. Without a list of files, the text decides which ones go with a reply. */
+/** A reply or note as it is stored. Without a list of files, the text determines which files are sent with a reply. */
 export interface NewEntry {
   text: string;
   item: string;
@@ -41,24 +41,24 @@ function isDraft(value: unknown): value is Draft {
   );
 }
 
-const nothing: Draft = { item: '', text: '' };
+const emptyDraft: Draft = { item: '', text: '' };
 
 interface ComposerProps {
   id: string;
   kind: ComposerKind;
-  /** without it there is one kind to write */
+  /** omit this to hide the switch between reply and note */
   onKind?: (kind: ComposerKind) => void;
-  /** stores what was written; the item makes the same text the same entry */
+  /** saves the entry; its item ID makes a retry idempotent */
   say: (kind: ComposerKind, entry: NewEntry, along: readonly ChangeWish[]) => Promise<RecordView>;
   /** the record can have attachments */
   takesFiles: boolean;
-  /** rises when a shortcut asks to write */
+  /** incremented to move the focus to the text field */
   focusSignal: number;
-  /** offers what fits the text, with a way to add to it */
+  /** renders suggestions for the current text; `add` appends to the text */
   help?: (text: string, add: (more: string) => void) => ReactNode;
 }
 
-/** Offers come below the field, often past the window's edge: they are scrolled to while somebody writes there. */
+/** Scrolls the suggestions into view while the user is typing, because they often appear below the window's edge. */
 function keepInView(offers: HTMLDivElement): () => void {
   const growth = new ResizeObserver(() => {
     if (offers.parentElement?.querySelector('textarea') === document.activeElement)
@@ -70,11 +70,11 @@ function keepInView(offers: HTMLDivElement): () => void {
   };
 }
 
-/** Where a reply or a note is written. Each keeps its own draft. */
+/** The editor for replies and internal notes. Each of the two has its own draft. */
 export function Composer({ id, kind, onKind, say, takesFiles, focusSignal, help }: ComposerProps) {
   const t = useText();
   const client = useQueryClient();
-  const [draft, setDraft, dropDraft] = useDraft<Draft>(`${id}/${kind}`, nothing, isDraft);
+  const [draft, setDraft, dropDraft] = useDraft<Draft>(`${id}/${kind}`, emptyDraft, isDraft);
   const [busy, setBusy] = useState(false);
   const [additions, setAdditions] = useState(0);
   const box = useCaretAtEnd();
@@ -88,20 +88,20 @@ export function Composer({ id, kind, onKind, say, takesFiles, focusSignal, help 
     if (!sendable || busy) return;
     setBusy(true);
     try {
-      const said = await say(
+      const updated = await say(
         kind,
         { text: draft.text, item: draft.item, files: files.included.map(({ item }) => item) },
         [...(draft.along?.changes ?? []), ...mentioning(draft.text, draft.mentions ?? [])],
       );
-      updateCachedRecord(client, said);
-      pushIrreversible(kind, said);
+      updateCachedRecord(client, updated);
+      pushIrreversible(kind, updated);
       dropDraft();
     } catch (error) {
       toastError(error);
     }
     setBusy(false);
   };
-  const ready = useReadyReplies(id, !reply, draft.text, (text, { changes, says }) => {
+  const cannedResponses = useReadyReplies(id, !reply, draft.text, (text, { changes, says }) => {
     const { along: _along, ...kept } = draft;
     setDraft({
       ...kept,
@@ -110,7 +110,7 @@ export function Composer({ id, kind, onKind, say, takesFiles, focusSignal, help 
       ...(changes.length === 0 ? {} : { along: { changes, says } }),
     });
   });
-  const people = useMentions(draft.text, (text, mention) => {
+  const mentionSuggestions = useMentions(draft.text, (text, mention) => {
     setDraft({ ...draft, item: draft.item || newId(), text, mentions: [...(draft.mentions ?? []), mention] });
   });
   const add = (more: string) => {
@@ -118,7 +118,7 @@ export function Composer({ id, kind, onKind, say, takesFiles, focusSignal, help 
     setAdditions(additions + 1);
   };
   const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>) => {
-    if (ready.onKey(event) || people.onKey(event)) return;
+    if (cannedResponses.onKey(event) || mentionSuggestions.onKey(event)) return;
     if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) {
       event.preventDefault();
       void send();
@@ -161,15 +161,15 @@ export function Composer({ id, kind, onKind, say, takesFiles, focusSignal, help 
         onChange={(e) => {
           setDraft(
             e.currentTarget.value === '' && (draft.files ?? []).length === 0
-              ? nothing
+              ? emptyDraft
               : { ...draft, item: draft.item || newId(), text: e.currentTarget.value },
           );
         }}
       />
       {takesFiles && <ComposerFiles reply={reply} files={files} />}
       <Company id={id} text={draft.text} />
-      {ready.list}
-      {people.list}
+      {cannedResponses.list}
+      {mentionSuggestions.list}
       {draft.along !== undefined && (
         <div className={classes.composerBar}>
           <span className={classes.composerHint}>

@@ -17,45 +17,45 @@ import { Empty } from '@/ui/states';
 import { authorOf } from '../authorOf';
 import classes from './conversation.module.css';
 
-const spoken = new Set(['replies', 'notes', 'title', 'number', 'mentioned']);
+const hiddenFields = new Set(['replies', 'notes', 'title', 'number', 'mentioned']);
 
 export type Strand = { kind: 'said'; entry: ConversationEntry } | { kind: 'events'; rows: ChangeView[] };
 
-/** Replies and notes in order of time, with what happened between them gathered. */
+/** Merges replies, notes and history in chronological order, grouping consecutive history rows. */
 export function weave(entries: readonly ConversationEntry[], history: readonly ChangeView[]): Strand[] {
-  const said: Strand[] = entries.map((entry) => ({ kind: 'said', entry }));
+  const messages: Strand[] = entries.map((entry) => ({ kind: 'said', entry }));
   const events: Strand[] = history
-    .filter((row) => !spoken.has(row.field ?? ''))
+    .filter((row) => !hiddenFields.has(row.field ?? ''))
     .map((row) => ({ kind: 'events', rows: [row] }));
-  const at = (strand: Strand) => Date.parse(strand.kind === 'said' ? strand.entry.at : (strand.rows[0]?.at ?? ''));
-  const all = [...said, ...events].sort((a, b) => at(a) - at(b));
-  return all.reduce<Strand[]>((woven, strand) => {
-    const last = woven.at(-1);
-    if (strand.kind === 'events' && last?.kind === 'events') last.rows.push(...strand.rows);
-    else woven.push(strand);
-    return woven;
+  const at = (item: Strand) => Date.parse(item.kind === 'said' ? item.entry.at : (item.rows[0]?.at ?? ''));
+  const all = [...messages, ...events].sort((a, b) => at(a) - at(b));
+  return all.reduce<Strand[]>((merged, item) => {
+    const last = merged.at(-1);
+    if (item.kind === 'events' && last?.kind === 'events') last.rows.push(...item.rows);
+    else merged.push(item);
+    return merged;
   }, []);
 }
 
 interface ConversationProps {
   id: string;
   entries: readonly ConversationEntry[];
-  /** somebody outside the team can be answered on it */
+  /** the record has a requester who can receive replies */
   answered: boolean;
 }
 
 export function Conversation({ id, entries, answered }: ConversationProps) {
   const t = useText();
   const history = useQuery(queries.history(id));
-  const strands = weave(entries, history.data?.changes ?? []);
+  const timeline = weave(entries, history.data?.changes ?? []);
   return (
     <>
       <ul className={classes.conversation} aria-label={t.ticket.conversation}>
-        {strands.map((strand, i) =>
-          strand.kind === 'said' ? (
-            <Said key={strand.entry.item} id={id} entry={strand.entry} />
+        {timeline.map((item, i) =>
+          item.kind === 'said' ? (
+            <Message key={item.entry.item} id={id} entry={item.entry} />
           ) : (
-            <Events key={`events-${String(i)}`} rows={strand.rows} />
+            <EventGroup key={`events-${String(i)}`} rows={item.rows} />
           ),
         )}
       </ul>
@@ -69,7 +69,7 @@ export function Conversation({ id, entries, answered }: ConversationProps) {
   );
 }
 
-function Said({ id, entry }: { id: string; entry: ConversationEntry }) {
+function Message({ id, entry }: { id: string; entry: ConversationEntry }) {
   const t = useText();
   const reply = entry.kind === 'reply';
   const name = authorOf(t, entry.by);
@@ -121,7 +121,7 @@ function Said({ id, entry }: { id: string; entry: ConversationEntry }) {
   );
 }
 
-function Events({ rows }: { rows: ChangeView[] }) {
+function EventGroup({ rows }: { rows: ChangeView[] }) {
   const t = useText();
   const [open, setOpen] = useState(false);
   const edits = editsOf(rows);

@@ -9,24 +9,24 @@ import { useMyself } from '@/state/metadata';
 import { offeredOf } from '../fields/refOptions';
 import { type Offer, useOffer } from './useSuggestions';
 
-/** Somebody who is to look at what is written. */
+/** A person who is mentioned in a reply or note. */
 export interface Mention {
   id: string;
   name: string;
 }
 
-/** What is looked for: up to three words of a name behind an "@" at the end of what is written. */
-const asked = /(^|\s)@([^\s@]{0,40}(?: [^\s@]+){0,2})$/;
+/** Matches up to three words of a name after an "@" at the end of the text. */
+const triggerPattern = /(^|\s)@([^\s@]{0,40}(?: [^\s@]+){0,2})$/;
 
-const offeredMax = 8;
+const maxSuggestions = 8;
 
-/** People, found by "@" while one writes. */
-export function useMentions(text: string, take: (text: string, mention: Mention) => void): Offer {
+/** Suggests people when the user types "@". */
+export function useMentions(text: string, onSelect: (text: string, mention: Mention) => void): Offer {
   const t = useText();
-  const match = asked.exec(text);
+  const match = triggerPattern.exec(text);
   const q = match?.[2] ?? '';
   const { data } = useQuery({
-    ...queries.list('person', { q, sort: 'title', limit: offeredMax, ...offeredOf('person', q) }),
+    ...queries.list('person', { q, sort: 'title', limit: maxSuggestions, ...offeredOf('person', q) }),
     enabled: match !== null,
   });
   const people = match === null ? [] : (data?.rows ?? []);
@@ -38,7 +38,7 @@ export function useMentions(text: string, take: (text: string, mention: Mention)
       title: person.title,
       hint: '',
       choose: () => {
-        take(`${text.slice(0, match?.index)}${match?.[1] ?? ''}@${person.title} `, {
+        onSelect(`${text.slice(0, match?.index)}${match?.[1] ?? ''}@${person.title} `, {
           id: person.id,
           name: person.title,
         });
@@ -47,24 +47,24 @@ export function useMentions(text: string, take: (text: string, mention: Mention)
   );
 }
 
-/** What mentions change beside the text. Who was taken out of it again is not bothered. */
+/** Returns the mutations that record the mentions. Mentions that were deleted from the text are skipped. */
 export function mentioning(text: string, mentions: readonly Mention[]): Mutation[] {
-  const meant = new Set(mentions.flatMap(({ id, name }) => (text.includes(`@${name}`) ? [id] : [])));
-  return [...meant].map((id) => ({ op: 'add', field: 'mentioned', value: id }));
+  const mentionedIds = new Set(mentions.flatMap(({ id, name }) => (text.includes(`@${name}`) ? [id] : [])));
+  return [...mentionedIds].map((id) => ({ op: 'add', field: 'mentioned', value: id }));
 }
 
-/** Notes that the person who works here has looked at a record on which they were mentioned. */
+/** Marks the current user's mention on a record as read. */
 export function useSeenMention(record: Pick<RecordView, 'id' | 'fields'>): void {
   const me = useMyself()?.id;
   const field = record.fields.find(({ name }) => name === 'mentioned');
-  const waits = me !== undefined && Array.isArray(field?.value) && field.value.includes(me);
-  const told = useRef('');
+  const isUnread = me !== undefined && Array.isArray(field?.value) && field.value.includes(me);
+  const lastSent = useRef('');
   const seen = field?.seen ?? [];
   useEffect(() => {
     const which = `${record.id} ${seen.join(' ')}`;
-    if (!waits || told.current === which) return;
-    told.current = which;
-    // Nobody has to know where it fails: it is still among what waits, and told again with the next look.
+    if (!isUnread || lastSent.current === which) return;
+    lastSent.current = which;
+    // A failure can be ignored: the mention stays unread and is marked the next time the record is opened.
     api
       .edit(record.id, { action: 'seen', changes: [{ op: 'remove', field: 'mentioned', value: me, seen }] })
       .catch(() => undefined);

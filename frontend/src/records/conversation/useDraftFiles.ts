@@ -6,7 +6,7 @@ import { useStore } from '@/lib/store';
 import { readDraft } from '@/state/drafts';
 import { attachFile, cancelUpload, type PendingUpload, uploads } from '@/state/uploads';
 
-/** The same limit as enclosure.BytesMax, which the program enforces. */
+/** The server enforces the same limit on the files of a reply. */
 const replyBytesMax = 25 * 1024 * 1024;
 const pictureTypes = ['image/png', 'image/jpeg', 'image/gif', 'image/webp'];
 
@@ -19,16 +19,16 @@ export interface DraftFile {
 
 export interface IncludedFile extends DraftFile {
   state: 'attached' | 'uploading' | 'failed';
-  /** the text shows it as a picture */
+  /** the text embeds it as an image */
   inline: boolean;
 }
 
 export interface DraftFiles {
   included: IncludedFile[];
-  /** the author's other attachments, which a reply may take along */
+  /** the author's other attachments, which can be added to a reply */
   offered: DraftFile[];
   tooLarge: boolean;
-  /** nothing about the files keeps the draft from being sent */
+  /** no file prevents the draft from being sent */
   ready: boolean;
   upload: (files: File[]) => void;
   include: (file: DraftFile) => void;
@@ -73,8 +73,8 @@ function useNewUploads(id: string, started: (upload: PendingUpload) => void) {
 }
 
 /**
- * The files of the reply or note that is being written. Whatever is attached to the record meanwhile belongs to it,
- * and a picture that is pasted or dropped into the text is shown at the caret.
+ * Manages the files of a draft reply or note. Files attached to the record while it is being written join the draft, and an image pasted or
+ * dropped into the text is embedded at the caret.
  */
 export function useDraftFiles<D extends Draft>({ id, reply, box, draft, setDraft }: Options<D>): DraftFiles {
   const client = useQueryClient();
@@ -103,7 +103,7 @@ export function useDraftFiles<D extends Draft>({ id, reply, box, draft, setDraft
   });
 
   const chosen = draft.files ?? [];
-  const shown = (item: string) => draft.text.includes(picturePath(id, item));
+  const isEmbedded = (item: string) => draft.text.includes(picturePath(id, item));
   const others = (reply ? (attachments ?? []) : []).filter(
     (file) => file.on === undefined && file.internal !== true && !chosen.some(({ item }) => item === file.item),
   );
@@ -112,15 +112,15 @@ export function useDraftFiles<D extends Draft>({ id, reply, box, draft, setDraft
     const upload = allUploads.find((one) => one.item === item);
     return (upload === undefined ? attachments === undefined : upload.error === null) ? 'uploading' : 'failed';
   };
-  const included = [...chosen, ...others.filter(({ item }) => shown(item))].map(({ item, name, size }) => ({
+  const included = [...chosen, ...others.filter(({ item }) => isEmbedded(item))].map(({ item, name, size }) => ({
     item,
     name,
     size,
     state: stateOf(item),
-    inline: shown(item),
+    inline: isEmbedded(item),
   }));
   const noteDraft = JSON.stringify(readDraft(`${id}/note`) ?? '');
-  const offered = others.filter(({ item, by }) => by?.id === me && !shown(item) && !noteDraft.includes(item));
+  const offered = others.filter(({ item, by }) => by?.id === me && !isEmbedded(item) && !noteDraft.includes(item));
   const tooLarge = reply && included.reduce((sum, { size }) => sum + size, 0) > replyBytesMax;
   return {
     included,

@@ -2,9 +2,9 @@ import { type KeyboardEvent, type ReactNode, useState } from 'react';
 import classes from './conversation.module.css';
 
 export interface Offer {
-  /** the list to show below the text; null where nothing is offered */
+  /** the list to render below the text, or null if there are no suggestions */
   list: ReactNode;
-  /** Takes the keys of the list; gives whether one was meant for it. */
+  /** Handles the list's keys and returns whether it consumed the event. */
   onKey: (event: KeyboardEvent) => boolean;
 }
 
@@ -15,22 +15,22 @@ export interface Offered {
   choose: () => void;
 }
 
-/** What can be put into a text while one writes it, chosen by the keys of the text. Escape shuts it until the text changes. */
-export function useOffer(text: string, label: string, offered: readonly Offered[]): Offer {
-  const [place, setPlace] = useState(0);
-  const [shut, setShut] = useState('');
-  if (shut === text || offered.length === 0) return { list: null, onKey: () => false };
-  const active = Math.min(place, offered.length - 1);
+/** Builds an autocomplete list that is controlled by a text field's keys. Escape hides it until the text changes. */
+export function useOffer(text: string, label: string, suggestions: readonly Offered[]): Offer {
+  const [index, setIndex] = useState(0);
+  const [dismissedText, setDismissedText] = useState('');
+  if (dismissedText === text || suggestions.length === 0) return { list: null, onKey: () => false };
+  const active = Math.min(index, suggestions.length - 1);
   const choose = (one: Offered | undefined) => {
     if (one === undefined) return;
-    setPlace(0);
+    setIndex(0);
     one.choose();
   };
   return {
     list: (
       <div className={classes.ready} role="listbox" aria-label={label}>
-        {offered.map((one, i) => (
-          // The keys of the text above move through the options.
+        {suggestions.map((one, i) => (
+          // The text field above handles the keyboard.
           // eslint-disable-next-line jsx-a11y/click-events-have-key-events
           <div
             key={one.key}
@@ -53,10 +53,10 @@ export function useOffer(text: string, label: string, offered: readonly Offered[
     ),
     onKey: (event) => {
       const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-      if (step !== undefined) setPlace((active + step + offered.length) % offered.length);
+      if (step !== undefined) setIndex((active + step + suggestions.length) % suggestions.length);
       else if ((event.key === 'Enter' && !event.ctrlKey && !event.metaKey) || event.key === 'Tab')
-        choose(offered[active]);
-      else if (event.key === 'Escape') setShut(text);
+        choose(suggestions[active]);
+      else if (event.key === 'Escape') setDismissedText(text);
       else return false;
       event.preventDefault();
       return true;

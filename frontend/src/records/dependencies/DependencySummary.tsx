@@ -12,7 +12,7 @@ import { WorkMark } from './OpenWorkBadge';
 
 const shownMax = 8;
 
-/** What something runs on, and what and who is hit when it fails: the nearest of them, and the way to the whole picture. */
+/** Shows a record's nearest dependencies, dependents and affected users, with a link to the dependency map. */
 export function Around({ id }: { id: string }) {
   const t = useText();
   const needs = useQuery(queries.impact(id, { direction: 'needs', depth: 20, limit: shownMax * 4 })).data;
@@ -29,8 +29,8 @@ export function Around({ id }: { id: string }) {
       }
     >
       <div className={classes.sides}>
-        <Side title={t.impact.needs} graph={needs} none={t.impact.nothingNeeded} />
-        <Side title={t.impact.breaks} graph={breaks} none={t.impact.nothingBreaks} />
+        <DependencyList title={t.impact.needs} graph={needs} none={t.impact.nothingNeeded} />
+        <DependencyList title={t.impact.breaks} graph={breaks} none={t.impact.nothingBreaks} />
         {breaks.peopleCount > 0 && (
           <div role="group" aria-label={t.impact.people}>
             <h3>
@@ -53,14 +53,14 @@ export function Around({ id }: { id: string }) {
   );
 }
 
-/** Services first: they are what people notice. */
-const byNotice = (a: ImpactNode, b: ImpactNode) =>
+/** Sorts services first, because users notice them, and then by distance. */
+const compareByVisibility = (a: ImpactNode, b: ImpactNode) =>
   Number(b.record.kind === 'service') - Number(a.record.kind === 'service') || a.steps - b.steps;
 
-function Side({ title, graph, none }: { title: string; graph: ImpactView; none: string }) {
+function DependencyList({ title, graph, none }: { title: string; graph: ImpactView; none: string }) {
   const t = useText();
   const reached = graph.nodes.filter((node) => node.steps > 0);
-  const shown = (graph.direction === 'breaks' ? reached.sort(byNotice) : reached).slice(0, shownMax);
+  const shown = (graph.direction === 'breaks' ? reached.sort(compareByVisibility) : reached).slice(0, shownMax);
   return (
     <div role="group" aria-label={title}>
       <h3>
@@ -71,7 +71,7 @@ function Side({ title, graph, none }: { title: string; graph: ImpactView; none: 
       ) : (
         <ul>
           {shown.map((node) => (
-            <Line key={node.record.id} node={node} />
+            <DependencyRow key={node.record.id} node={node} />
           ))}
           {graph.total > shown.length && <li className="faint">{t.impact.more(graph.total - shown.length)}</li>}
         </ul>
@@ -80,7 +80,7 @@ function Side({ title, graph, none }: { title: string; graph: ImpactView; none: 
   );
 }
 
-function Line({ node }: { node: ImpactNode }) {
+function DependencyRow({ node }: { node: ImpactNode }) {
   const { record, workCount } = node;
   return (
     <li>

@@ -3,12 +3,12 @@ import type { ImpactNode } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import { Mark } from '@/ui/badges';
 
-/** Red is for what is broken; the program names that first. */
+/** Returns "bad" if there is an open incident or problem. The server lists those first. */
 export function toneOfWork({ work: [first] }: ImpactNode): 'bad' | 'busy' {
   return first?.kind === 'incident' || first?.kind === 'problem' ? 'bad' : 'busy';
 }
 
-/** How much is open about an asset or a service. */
+/** Shows the number of open records for an asset or service. */
 export function WorkMark({ node }: { node: ImpactNode }) {
   const t = useText();
   const tone = toneOfWork(node);

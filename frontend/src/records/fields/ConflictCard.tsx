@@ -15,7 +15,7 @@ export interface Side {
   by: string;
   at: string | null;
   device: string;
-  /** of a text: what its author saw before */
+  /** for a text, the version that its author started from */
   base?: string | undefined;
 }
 
@@ -24,15 +24,15 @@ interface ConflictCardProps {
   shown: Side;
   others: Side[];
   settle: (value: FieldValue, display: string) => void;
-  /** opens the field's editor, for a value that is neither */
+  /** opens the field's editor so that the user can enter a different value */
   edit?: (() => void) | undefined;
-  /** the values are long texts, to be merged */
+  /** the values are long texts that can be merged */
   text?: boolean;
 }
 
 const shortMax = 28;
 
-/** Both values of a field, who set them and when, and one click for each. */
+/** Shows the conflicting values of a field with their authors and times, and a button to choose each. */
 export function ConflictCard({ label, shown, others, settle, edit, text = false }: ConflictCardProps) {
   const t = useText();
   if (text) {
@@ -100,26 +100,30 @@ export function ConflictCard({ label, shown, others, settle, edit, text = false 
   );
 }
 
-/** What the values of a field of this type are called, where the program's own words are not a person's. */
+/** Returns a function that translates the display values of a field type, or undefined if they need no translation. */
 export function wordsOf(t: Catalogue, type: string): ((display: string) => string) | undefined {
   if (type === 'choice') return t.common.word;
   return type === 'flag' ? (display) => (display === 'true' ? t.common.yes : t.common.no) : undefined;
 }
 
-/** One side of a conflict; words says what a value is called. */
-export function sideOf(held: Held, unknown: string, words: (display: string) => string = (display) => display): Side {
+/** Converts a concurrent value into one side of a conflict. */
+export function sideOf(
+  concurrent: Held,
+  unknown: string,
+  translate: (display: string) => string = (display) => display,
+): Side {
   return {
-    key: held.edit,
-    value: held.value,
-    display: words(held.display),
-    by: held.by?.title ?? unknown,
-    at: held.at,
-    device: held.device,
-    base: held.base,
+    key: concurrent.edit,
+    value: concurrent.value,
+    display: translate(concurrent.display),
+    by: concurrent.by?.title ?? unknown,
+    at: concurrent.at,
+    device: concurrent.device,
+    base: concurrent.base,
   };
 }
 
-/** The conflict of a field on its record; nothing when there is none. */
+/** Shows a field's conflict, or nothing if it has none. */
 export function FieldConflict({
   field,
   label,
@@ -147,7 +151,7 @@ export function FieldConflict({
     <ConflictCard
       label={label}
       shown={shown}
-      others={field.conflicts.map((held) => sideOf(held, t.common.unknownPerson, wordsOf(t, field.type)))}
+      others={field.conflicts.map((concurrent) => sideOf(concurrent, t.common.unknownPerson, wordsOf(t, field.type)))}
       settle={settle}
       edit={edit}
       text={field.rule === 'text'}

@@ -10,13 +10,13 @@ import { mayCreate, useKind } from '../kinds';
 import type { PickerProps } from '@/ui/inputs/Picker';
 import { RefInput } from './RefInput';
 
-/** A record that needs nothing but a name, found by it or added under it. */
+/** A reference picker that can also create the record, for kinds that only need a name. */
 export function AddingInput({ target, ...field }: PickerProps & { target: 'supplier' | 'plan_role' }) {
   const t = useText();
   const client = useQueryClient();
   const kind = useKind(target);
   const [adding, setAdding] = useState(false);
-  // The form may have been typed in by the time that the record is there.
+  // Use the latest callback, because the user may have edited the form by the time the record is created.
   const choose = useCallbackRef(field.onChange);
   const add = async (title: string) => {
     setAdding(true);

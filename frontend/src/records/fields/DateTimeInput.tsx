@@ -8,27 +8,27 @@ import { useText } from '@/state/language';
 import { DateInput } from '@/ui/inputs/DateInput';
 import type { InputLook } from '@/ui/inputs/ParsedInput';
 
-interface InstantInputProps {
-  /** the field's name for people; the time of day is called after it */
+interface DateTimeInputProps {
+  /** the field's label, from which the time input's label is derived */
   label: string;
-  /** what the input of the day gets, its label included */
+  /** the props of the date input, including its label */
   day: InputLook;
-  /** the field means a day, which has no time */
+  /** the field is a date without a time */
   alone?: boolean;
   value: FieldValue;
   onChange: (value: FieldValue) => void;
 }
 
-/** A day, and the time of day where somebody knows it: a day alone is kept as its first minute, and shown without a time. */
-export function InstantInput({ label, day, alone = false, value, onChange }: InstantInputProps) {
+/** A date with an optional time. A date alone is stored as midnight and displayed without a time. */
+export function InstantInput({ label, day, alone = false, value, onChange }: DateTimeInputProps) {
   const t = useText();
-  const [waiting, setWaiting] = useState(''); // a time that was typed before its day
+  const [pendingTime, setPendingTime] = useState(''); // a time that was typed before the date
   const given = parseInstant(typeof value === 'string' ? value : '');
   const at = given !== null && alone ? dayMeant(given) : given;
-  const [date = '', clock = ''] = at === null ? ['', waiting] : toLocalInput(at).split('T');
+  const [date = '', clock = ''] = at === null ? ['', pendingTime] : toLocalInput(at).split('T');
   const shown = at !== null && clock === '00:00' ? '' : clock;
   const change = (nextDate: string, nextClock: string) => {
-    setWaiting(nextClock);
+    setPendingTime(nextClock);
     if (alone) onChange(isDay(nextDate) ? nextDate : null);
     else onChange(fromLocalInput(`${nextDate}T${nextClock === '' ? '00:00' : nextClock}`)?.toISOString() ?? null);
   };

@@ -7,11 +7,11 @@ import { useLanguage, useText } from '@/state/language';
 import classes from './property.module.css';
 import merge from './textMerge.module.css';
 
-/** What a decision had not seen: each field as it was then, with what came and went since. */
+/** Shows a word-level diff between the earlier and the current value of each field. */
 export function Differences({ changed }: { changed: readonly DifferenceView[] }) {
   const t = useText();
   const language = useLanguage();
-  const read = (value: string, day = false) => {
+  const format = (value: string, day = false) => {
     if (day && value !== '') return dayText(dayMeant(new Date(value)), language);
     if (/^\d{4}-\d\d-\d\dT[\d:]+Z$/.test(value)) return exactTime(new Date(value), language);
     return value === 'true' ? t.common.yes : value === 'false' ? t.common.no : t.common.word(value);
@@ -20,7 +20,7 @@ export function Differences({ changed }: { changed: readonly DifferenceView[] })
     <div key={i} className={classes.held}>
       <div className={classes.heldMeta}>{fieldLabel(t, one.field, one.label)}</div>
       <div className={classes.parkedText}>
-        {diffWords(read(one.then, one.day), read(one.now, one.day)).map((piece, n) =>
+        {diffWords(format(one.then, one.day), format(one.now, one.day)).map((piece, n) =>
           piece.op === '+' ? (
             <ins key={n} className={merge.added}>
               {piece.text}

@@ -52,7 +52,7 @@ it.each([
   ['instant', 'en', '0026-12-24', /four digits/],
   ['instant', 'en', '1201-02-02', /1970 or later/],
 ] as const)(
-  'refuses %s typed in %s as %s, keeps the text and holds the form back',
+  'rejects %s typed in %s as %s, keeps the text and blocks submission',
   async (type, language, text, says) => {
     const { input, saved } = await typeInto(type, language, text);
     expect(saved).toBe('null');

@@ -17,11 +17,11 @@ interface FieldInputProps {
   spec: FieldSpec;
   value: FieldValue;
   onChange: (value: FieldValue, display?: string) => void;
-  /** what a reference's record is called; without a value, words that were left without a choice */
+  /** the referenced record's title, or the unmatched text if there is no value */
   display?: string | undefined;
-  /** words that nothing of the list was chosen for */
+  /** called when the user leaves typed text without choosing an option */
   onLeftOpen?: ((typed: string) => void) | undefined;
-  /** what the words themselves can become */
+  /** an extra action for the typed text, such as creating a record */
   beyond?: Beyond | undefined;
   hideLabel?: boolean;
   autoFocus?: boolean;
@@ -33,12 +33,12 @@ interface FieldInputProps {
 const text = (value: FieldValue): string => (typeof value === 'string' ? value : '');
 const number = (value: FieldValue): number | null => (typeof value === 'number' ? value : null);
 
-/** The input that a field's type and rule ask for, always with its label. */
+/** Renders the labelled input that matches a field's type and merge rule. */
 export function FieldInput(props: FieldInputProps) {
   const { spec, value, onChange } = props;
   if (spec.rule === 'set') return <SetInput {...props} />;
   if (spec.name === rateField)
-    return <RateInput {...labelled(props)} value={text(value) || null} onChange={onChange} />;
+    return <RateInput {...labelProps(props)} value={text(value) || null} onChange={onChange} />;
   switch (spec.type) {
     case 'choice':
       return <ChoiceInput {...props} />;
@@ -58,7 +58,7 @@ export function FieldInput(props: FieldInputProps) {
     case 'markdown':
       return (
         <Textarea
-          {...labelled(props)}
+          {...labelProps(props)}
           value={text(value)}
           onChange={(e) => {
             onChange(e.currentTarget.value);
@@ -70,17 +70,17 @@ export function FieldInput(props: FieldInputProps) {
       );
     case 'integer':
       return spec.name.endsWith('_minutes') ? (
-        <MinutesInput {...labelled(props)} value={number(value)} onChange={onChange} />
+        <MinutesInput {...labelProps(props)} value={number(value)} onChange={onChange} />
       ) : (
-        <WholeNumberInput {...labelled(props)} value={number(value)} onChange={onChange} />
+        <WholeNumberInput {...labelProps(props)} value={number(value)} onChange={onChange} />
       );
     case 'money':
-      return <AmountInput {...labelled(props)} value={number(value)} onChange={onChange} />;
+      return <AmountInput {...labelProps(props)} value={number(value)} onChange={onChange} />;
     case 'instant':
       return (
         <InstantInput
           label={spec.label}
-          day={labelled(props)}
+          day={labelProps(props)}
           alone={spec.day ?? false}
           value={value}
           onChange={onChange}
@@ -100,7 +100,7 @@ export function FieldInput(props: FieldInputProps) {
     default:
       return (
         <TextInput
-          {...labelled(props)}
+          {...labelProps(props)}
           value={text(value)}
           onChange={(e) => {
             onChange(e.currentTarget.value);
@@ -111,7 +111,7 @@ export function FieldInput(props: FieldInputProps) {
   }
 }
 
-function labelled({ spec, hideLabel = false, autoFocus = false, error, description }: FieldInputProps) {
+function labelProps({ spec, hideLabel = false, autoFocus = false, error, description }: FieldInputProps) {
   return {
     ...(hideLabel ? { 'aria-label': spec.label } : { label: spec.label, withAsterisk: spec.required }),
     ...(error === undefined ? {} : { error }),
@@ -174,7 +174,7 @@ function SetInput(props: FieldInputProps) {
   if (spec.choices.length > 0) return <ChoicesInput {...field} choices={spec.choices} />;
   return (
     <TagsInput
-      {...labelled(props)}
+      {...labelProps(props)}
       value={asList(value)}
       onChange={onChange}
       splitChars={[',', ' ']}

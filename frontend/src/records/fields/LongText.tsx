@@ -17,17 +17,17 @@ interface LongTextProps {
   recordId: string;
   field: FieldView;
   edits: RecordEdits;
-  /** rendered by the program; without it the preview operation renders the text */
+  /** HTML rendered by the server; if omitted, the preview endpoint renders the text */
   html?: string | undefined;
   placeholder: string;
   sideBySide?: boolean;
-  /** the heading above is the screen's */
+  /** hides the heading because the screen provides its own */
   noHeading?: boolean;
-  /** rises when somebody asks to write it */
+  /** incremented to open the editor */
   openSignal?: number;
 }
 
-/** A text in Markdown on its record: read, edited in place, merged, and settled where two people overlap. */
+/** Displays a record's Markdown field, with inline editing and conflict resolution. */
 export function LongText({
   recordId,
   field,
@@ -43,10 +43,10 @@ export function LongText({
   const edit = useFieldEdit(recordId, field, edits);
   const text = typeof field.value === 'string' ? field.value : '';
   const { begin } = edit;
-  const asked = useRef(0);
+  const handledSignal = useRef(0);
   useEffect(() => {
-    if (openSignal === asked.current) return;
-    asked.current = openSignal;
+    if (openSignal === handledSignal.current) return;
+    handledSignal.current = openSignal;
     begin();
   }, [openSignal, begin]);
   const onKeyDown = (event: KeyboardEvent) => {
@@ -59,14 +59,14 @@ export function LongText({
       edit.leave();
     }
   };
-  const fixed = field.readOnly === true;
+  const readOnly = field.readOnly === true;
   return (
     <section className={classes.section} aria-label={label} data-field={field.name}>
       <div className={classes.head}>
         {!noHeading && <h2 className={classes.heading}>{label}</h2>}
         {field.pending && <PendingDot />}
         {edit.hasDraft && edit.editing === null && <span className={classes.draft}>{t.common.draftKept}</span>}
-        {edit.editing === null && !fixed && text !== '' && (
+        {edit.editing === null && !readOnly && text !== '' && (
           <Button
             variant="subtle"
             color="gray"
@@ -78,7 +78,7 @@ export function LongText({
             {t.common.edit}
           </Button>
         )}
-        {edit.editing === null && !fixed && !field.pending && text !== '' && !wasRemoved(text) && (
+        {edit.editing === null && !readOnly && !field.pending && text !== '' && !wasRemoved(text) && (
           <RemoveForGood record={recordId} field={field.name} what={label} />
         )}
       </div>
@@ -102,7 +102,7 @@ export function LongText({
           </Group>
         </>
       ) : text === '' ? (
-        fixed ? (
+        readOnly ? (
           <span className="faint">{t.common.noValue}</span>
         ) : (
           <button type="button" className={classes.add} onClick={edit.begin}>

@@ -14,14 +14,14 @@ interface MarkdownEditorProps {
   onChange: (text: string) => void;
   minRows?: number;
   autoFocus?: boolean;
-  /** shows the label above; otherwise it is only read out */
+  /** shows the label; otherwise only screen readers get it */
   showLabel?: boolean;
-  /** text and preview beside each other where there is room */
+  /** shows the text and the preview side by side if there is room */
   sideBySide?: boolean;
   onKeyDown?: (event: KeyboardEvent) => void;
 }
 
-/** Text in Markdown, with its preview as the program will show it. */
+/** A Markdown editor with a server-rendered preview. */
 export function MarkdownEditor({
   label,
   value,
@@ -66,7 +66,7 @@ export function MarkdownEditor({
           <Preview text={value} />
         </section>
       )}
-      {/* Shown above the text, and behind it for the Tab key: whoever comes from the field before wants to write. */}
+      {/* Displayed above the text but placed after it in the DOM, so that Tab from the previous field lands in the text. */}
       <div className={classes.bar}>
         {showLabel && <span className={classes.label}>{label}</span>}
         {!sideBySide && (
@@ -89,17 +89,17 @@ export function MarkdownEditor({
   );
 }
 
-const settleMs = 150;
+const debounceMs = 150;
 
-/** Markdown as the program renders it. */
+/** Shows Markdown as the server renders it. */
 export function Preview({ text }: { text: string }) {
   const t = useText();
-  const [settled] = useDebouncedValue(text, settleMs);
-  const { data } = useQuery({ ...queries.preview(settled), enabled: settled.trim() !== '' });
-  if (settled.trim() === '') return <span className="faint">{t.common.empty}</span>;
+  const [debouncedText] = useDebouncedValue(text, debounceMs);
+  const { data } = useQuery({ ...queries.preview(debouncedText), enabled: debouncedText.trim() !== '' });
+  if (debouncedText.trim() === '') return <span className="faint">{t.common.empty}</span>;
   return data === undefined ? (
     <div className="prose" style={{ whiteSpace: 'pre-wrap' }}>
-      {settled}
+      {debouncedText}
     </div>
   ) : (
     <Html html={data.html} />

@@ -8,9 +8,9 @@ import { Dialog } from '@/ui/Dialog';
 import { FieldInput } from './FieldInput';
 import { specOf } from './spec';
 
-interface ReasonedFormProps {
+interface OverrideFormProps {
   title: string;
-  /** what the change is called in the history */
+  /** the action name recorded in the history */
   action: string;
   record: RecordView;
   edits: RecordEdits;
@@ -19,8 +19,8 @@ interface ReasonedFormProps {
   close: () => void;
 }
 
-/** Sets a field that follows from others to something else, with the reason that this needs. */
-export function ReasonedForm({ title, action, record, edits, shown, reason, close }: ReasonedFormProps) {
+/** A dialog that overrides a derived field and requires a reason. */
+export function ReasonedForm({ title, action, record, edits, shown, reason, close }: OverrideFormProps) {
   const t = useText();
   const meta = useMeta();
   const [chosen, setChosen] = useState<FieldValue>(shown.value);

@@ -10,9 +10,9 @@ import { Differences } from './FieldDiff';
 import { ProposedValues } from './ProposedValues';
 import classes from './property.module.css';
 
-const steps = ['again', 'look', 'dismiss'] as const;
+const actions = ['again', 'look', 'dismiss'] as const;
 
-/** A change that could not be applied: why, by whom, what it would change, and all that was typed. */
+/** Shows a parked edit: why it was not applied, its author, the proposed values and all typed text. */
 export function ParkedCard({
   parked,
   dismiss,
@@ -21,37 +21,37 @@ export function ParkedCard({
 }: {
   parked: Parked;
   dismiss: () => void;
-  /** puts the typed text where it can be changed and sent */
+  /** copies the typed text into an editor, from where it can be sent */
   useText?: ((text: string) => void) | undefined;
-  /** it is shown on its own record */
+  /** the card is shown on the page of the edit's record */
   here?: boolean;
 }) {
   const t = useText();
   const { again, saveAsNote: keepNote, busy } = useParkedActions(parked);
-  const ways = optionsForReason(parked.reason.code);
+  const options = optionsForReason(parked.reason.code);
   const linked = !here && parked.record.kind !== '';
-  // On its own record there is nothing more to open.
-  const first = ways.first === 'look' && !linked ? 'dismiss' : ways.first;
-  const step = (way: typeof first) => {
-    const look = { size: 'compact-xs', variant: way === first ? 'filled' : 'default' } as const;
-    if (way === 'dismiss')
+  // On the record's own page there is nothing to open.
+  const first = options.first === 'look' && !linked ? 'dismiss' : options.first;
+  const renderAction = (action: typeof first) => {
+    const look = { size: 'compact-xs', variant: action === first ? 'filled' : 'default' } as const;
+    if (action === 'dismiss')
       return (
-        <Button {...look} key={way} onClick={dismiss}>
+        <Button {...look} key={action} onClick={dismiss}>
           {t.ticket.dismiss}
         </Button>
       );
-    if (way === 'look')
+    if (action === 'look')
       return (
         linked && (
-          <Button {...look} key={way} renderRoot={(props) => <RecordLink record={parked.record} {...props} />}>
+          <Button {...look} key={action} renderRoot={(props) => <RecordLink record={parked.record} {...props} />}>
             {t.waiting.change}
           </Button>
         )
       );
     return (
-      ways.again !== null && (
-        <Button {...look} key={way} onClick={again} loading={busy}>
-          {t.waiting[ways.again]}
+      options.again !== null && (
+        <Button {...look} key={action} onClick={again} loading={busy}>
+          {t.waiting[options.again]}
         </Button>
       )
     );
@@ -81,7 +81,7 @@ export function ParkedCard({
         {t.ticket.on(parked.device)}
       </div>
       <Group gap={6}>
-        {[first, ...steps.filter((way) => way !== first)].map(step)}
+        {[first, ...actions.filter((action) => action !== first)].map(renderAction)}
         {takeText !== undefined && typed !== '' && (
           <Button
             size="compact-xs"

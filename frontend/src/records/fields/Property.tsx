@@ -22,22 +22,22 @@ interface PropertyProps {
   kind: string;
   field: FieldView;
   edits: RecordEdits;
-  /** in place of the plain value */
+  /** rendered instead of the plain value */
   show?: ReactNode;
-  /** beside the value */
+  /** rendered next to the value */
   extra?: ReactNode;
-  /** leads to what the value names */
+  /** a link to the referenced record */
   leads?: ReactNode;
-  /** makes a record called so and gives its id, for a reference to something that is not there yet */
+  /** creates a record with this name and returns its ID, so that the field can refer to it */
   addNew?: ((name: string) => Promise<string>) | undefined;
-  /** rises when a shortcut asks for the editor */
+  /** incremented to open the editor */
   openSignal?: number;
 }
 
-/** What follows from other things that people do is not typed. */
-const reckoned: readonly FieldRule[] = ['number', 'list', 'state', 'counter'];
+/** Fields with these rules are derived from other actions and cannot be edited directly. */
+const derivedRules: readonly FieldRule[] = ['number', 'list', 'state', 'counter'];
 
-/** One field of a record: label, value, and its editor in place. */
+/** Shows one field of a record with its label, value and inline editor. */
 export function Property({ recordId, kind, edits, show, extra, leads, addNew, openSignal = 0, ...of }: PropertyProps) {
   const t = useText();
   const language = useLanguage();
@@ -45,13 +45,13 @@ export function Property({ recordId, kind, edits, show, extra, leads, addNew, op
   const field = presumed(kind, of.field);
   const spec = specOf(t, meta, kind, field);
   const edit = useFieldEdit(recordId, field, edits);
-  const fixed = field.readOnly === true || reckoned.includes(spec.rule) || spec.type === 'entry';
+  const fixed = field.readOnly === true || derivedRules.includes(spec.rule) || spec.type === 'entry';
   const words = valueText(t, language, field, spec.choices);
   const begin = edit.begin;
-  const asked = useRef(openSignal);
+  const handledSignal = useRef(openSignal);
   useEffect(() => {
-    if (openSignal === asked.current) return;
-    asked.current = openSignal;
+    if (openSignal === handledSignal.current) return;
+    handledSignal.current = openSignal;
     begin();
   }, [openSignal, begin]);
 
@@ -189,7 +189,7 @@ function EscapeBox({
   children: ReactNode;
 }) {
   return (
-    // The keys come from the input inside.
+    // Key events bubble up from the input inside.
     // eslint-disable-next-line jsx-a11y/no-static-element-interactions
     <div
       ref={ref}

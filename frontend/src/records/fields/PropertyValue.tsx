@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { useText } from '@/state/language';
 import classes from './property.module.css';
 
-/** A value that opens its editor, or only shows itself. */
+/** Shows a value as a button that opens its editor, or as plain content if it is read-only. */
 export function PropertyValue({
   label,
   fixed,

@@ -9,7 +9,7 @@ import classes from './property.module.css';
 export function ProposedValues({ values }: { values: readonly ProposedValue[] }) {
   const t = useText();
   const language = useLanguage();
-  const word = (one: ProposedValue, value: string) => {
+  const formatValue = (one: ProposedValue, value: string) => {
     if (one.type === 'instant')
       return one.day === true ? dayText(dayMeant(new Date(value)), language) : exactTime(new Date(value), language);
     if (one.type === 'money') return Number(value).toLocaleString(language, { minimumFractionDigits: 2 });
@@ -20,7 +20,7 @@ export function ProposedValues({ values }: { values: readonly ProposedValue[] })
   const line = (one: ProposedValue, caption: string, words: string[] | null) => (
     <div className={classes.parkedText}>
       <span className={classes.heldMeta}>{caption}: </span>
-      <span>{words?.length ? words.map((value) => word(one, value)).join(', ') : t.waiting.noValue}</span>
+      <span>{words?.length ? words.map((value) => formatValue(one, value)).join(', ') : t.waiting.noValue}</span>
     </div>
   );
   return values.map((one, i) => (

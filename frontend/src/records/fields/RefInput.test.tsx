@@ -33,7 +33,7 @@ async function open(rows: unknown[]) {
 
 const field = () => screen.getByRole('combobox', { name: 'Watchers' });
 
-it.each(['Tab', 'Enter'])('takes on %s the one match of what is typed', async (key) => {
+it.each(['Tab', 'Enter'])('selects the only match on %s', async (key) => {
   const chosen = await open([{ ...ana, fields: {} }]);
   await userEvent.type(field(), 'ana');
   await userEvent.keyboard(`{${key}}`);
@@ -43,7 +43,7 @@ it.each(['Tab', 'Enter'])('takes on %s the one match of what is typed', async (k
   });
 });
 
-it('takes on Enter the one whose name is begun, among others that are alike', async () => {
+it('selects on Enter the option whose name starts with the typed text', async () => {
   const chosen = await open([
     { ...ana, fields: {} },
     { ...mia, fields: {} },
@@ -54,7 +54,7 @@ it('takes on Enter the one whose name is begun, among others that are alike', as
   });
 });
 
-it('keeps on Tab the words that may mean several, and says so', async () => {
+it('keeps ambiguous text on Tab and shows an error', async () => {
   const chosen = await open([
     { ...ana, fields: {} },
     { ...mia, fields: {} },

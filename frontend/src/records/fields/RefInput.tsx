@@ -13,28 +13,28 @@ import { ManyPicker, type ManyPickerProps } from '@/ui/inputs/MultiPicker';
 import { Picker, type PickerProps, wordsOf } from '@/ui/inputs/Picker';
 import { byName, type Option, withChosen } from '@/ui/inputs/pickerOptions';
 
-const offeredMax = 30;
+const maxOptions = 30;
 
 function isListKind(kind: string): kind is ListKind {
   return kind in listPaths;
 }
 
-/** The kind of record that is meant, or several among which a search finds it. */
+/** The kind of record to pick, or several kinds to search across. */
 type Target = string | readonly string[];
 
-interface Offered {
+interface OptionResults {
   options: Option[];
-  /** whether they belong to all that is typed */
+  /** whether the options reflect the latest typed text */
   settled: boolean;
 }
 
-const named = (record: Pick<SearchHit, 'id' | 'title' | 'number' | 'provisional'>): Option => ({
+const toOption = (record: Pick<SearchHit, 'id' | 'title' | 'number' | 'provisional'>): Option => ({
   value: record.id,
   label: `${numberOf(record)} ${record.title}`.trim(),
 });
 
-/** Records whose name or number fits what is typed. */
-function useOptions(target: Target, typed: string): Offered {
+/** Returns the records whose title or number matches the typed text. */
+function useOptions(target: Target, typed: string): OptionResults {
   const t = useText();
   const [q] = useDebouncedValue(typed.trim(), 60);
   const kind = typeof target === 'string' ? target : '';
@@ -43,41 +43,41 @@ function useOptions(target: Target, typed: string): Offered {
     ...queries.list(isListKind(kind) ? kind : 'person', {
       q,
       sort: 'title',
-      limit: offeredMax,
+      limit: maxOptions,
       ...offeredOf(kind, q),
     }),
     enabled: isListKind(kind),
   });
   const others = useQuery({
-    ...queries.recordList(kind, { q, sort: '-changedAt', limit: offeredMax }),
+    ...queries.recordList(kind, { q, sort: '-changedAt', limit: maxOptions }),
     enabled: kind !== '' && !isListKind(kind),
   });
-  const found = useQuery({ ...queries.search(q, '', offeredMax), enabled: kind === '' && q !== '' });
+  const found = useQuery({ ...queries.search(q, '', maxOptions), enabled: kind === '' && q !== '' });
   const recent = useStore(recentlyOpened);
   const { isFetching, isPlaceholderData } = isListKind(kind) ? listed : kind === '' ? found : others;
-  // Without words nothing is searched, and the last answer stays as a placeholder for ever.
+  // An empty query runs no search, so the previous result stays a placeholder indefinitely.
   const settled = q === typed.trim() && ((kind === '' && q === '') || (!isFetching && !isPlaceholderData));
   if (isListKind(kind))
     return { options: byName(asOptions(listed.data?.rows ?? [], t.people.offeredInactive), q), settled };
-  // By name alone, so that one who is typed in full is not offered as a new one.
+  // Label suppliers by name only, so that an exact match is not offered for creation.
   if (kind === 'supplier')
     return { options: (others.data?.records ?? []).map(({ id, title }) => ({ value: id, label: title })), settled };
-  if (kind !== '') return { options: byName((others.data?.records ?? []).map(named), q), settled };
-  const fits = (one: { kind: string }) => several.length === 0 || several.includes(one.kind);
+  if (kind !== '') return { options: byName((others.data?.records ?? []).map(toOption), q), settled };
+  const hasTargetKind = (one: { kind: string }) => several.length === 0 || several.includes(one.kind);
   const options =
     q === ''
-      ? recent.filter(fits).map((one) => named({ ...one, provisional: '' }))
-      : (found.data?.hits ?? []).filter(fits).map(named);
+      ? recent.filter(hasTargetKind).map((one) => toOption({ ...one, provisional: '' }))
+      : (found.data?.hits ?? []).filter(hasTargetKind).map(toOption);
   return { options, settled };
 }
 
 interface RefInputProps extends PickerProps {
   target: Target;
-  /** a record that is not offered */
+  /** the ID of a record to exclude */
   except?: string;
 }
 
-/** A record, found by its name. */
+/** A picker that finds one record by name. */
 export function RefInput({ target, except, ...field }: RefInputProps) {
   const [typed, setTyped] = useState<string | null>(null);
   const { options, settled } = useOptions(target, wordsOf(field.value, field.display, typed));
@@ -92,7 +92,7 @@ export function RefInput({ target, except, ...field }: RefInputProps) {
   );
 }
 
-/** What the records with these ids are called. */
+/** Returns the titles of the given records by ID. */
 export function useTitles(ids: readonly string[]): Map<string, string> {
   const found = useQueries({ queries: ids.map((id) => queries.basicRecord(id)) });
   return new Map(ids.map((id, i) => [id, found[i]?.data?.title ?? '…']));
@@ -103,7 +103,7 @@ interface RefsInputProps extends ManyPickerProps {
   target: string;
 }
 
-/** Several records, each found by its name. */
+/** A picker that finds several records by name. */
 export function RefsInput({ target, ...field }: RefsInputProps) {
   const [typed, setTyped] = useState('');
   const titles = useTitles(field.value);

@@ -3,8 +3,8 @@ import { asList } from '@/state/mutations';
 import { PersonName } from '@/ui/badges';
 import { useTitles } from './RefInput';
 
-/** The records that a field refers to, by name. */
-export function RefShow({ field, person }: { field: FieldView; /** it is somebody */ person: boolean }) {
+/** Shows the titles of the records that a field refers to. */
+export function RefShow({ field, person }: { field: FieldView; /** the target is a person */ person: boolean }) {
   const ids = asList(field.value);
   const titles = useTitles(ids);
   if (Array.isArray(field.value)) return <span>{ids.map((id) => titles.get(id)).join(', ')}</span>;

@@ -1,7 +1,7 @@
 import type { Piece } from '@/lib/wordDiff';
 import classes from './textMerge.module.css';
 
-/** A text with what was added and what was taken out marked. */
+/** Renders a diff with insertions and deletions highlighted. */
 export function Pieces({ pieces }: { pieces: readonly Piece[] }) {
   return pieces.map((piece, i) =>
     piece.op === '+' ? (

@@ -16,7 +16,7 @@ interface TextMergeProps {
 
 const textOf = (side: Side): string => (typeof side.value === 'string' ? side.value : '');
 
-/** Versions of a long text beside what they began from, with their changes marked, and both together to be edited by hand. */
+/** Shows conflicting versions of a long text as diffs against their base, with an editable merge. */
 export function TextMerge({ label, shown, others, settle }: TextMergeProps) {
   const t = useText();
   const base = others.find((side) => side.base !== undefined)?.base ?? shown.base;

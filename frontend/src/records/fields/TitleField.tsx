@@ -26,19 +26,19 @@ export function TitleField({
   const label = fieldLabel(t, field.name, field.label);
   const text = typeof field.value === 'string' ? field.value : '';
   const begin = edit.begin;
-  const fixed = field.readOnly === true;
-  const asked = useRef(0);
+  const readOnly = field.readOnly === true;
+  const handledSignal = useRef(0);
   useEffect(() => {
-    if (openSignal === asked.current) return;
-    asked.current = openSignal;
-    if (!fixed) begin();
-  }, [openSignal, begin, fixed]);
+    if (openSignal === handledSignal.current) return;
+    handledSignal.current = openSignal;
+    if (!readOnly) begin();
+  }, [openSignal, begin, readOnly]);
   return (
     <>
       <div className={classes.title} data-field={field.name}>
         {edit.editing === null ? (
           <h1 dir="auto">
-            {fixed ? (
+            {readOnly ? (
               text
             ) : (
               <button type="button" className={classes.titleButton} onClick={begin} title={t.ticket.editTitle}>

@@ -10,7 +10,7 @@ import { Dialog } from '@/ui/Dialog';
 import { Pieces } from './TextDiff';
 import classes from './textMerge.module.css';
 
-/** Leads to the versions of a text beside each other, once there are two. */
+/** A button that opens a side-by-side comparison of a text's versions. Hidden until there are two. */
 export function Versions({ id, field, label }: { id: string; field: string; label: string }) {
   const t = useText();
   const [opened, setOpened] = useState(false);

@@ -24,32 +24,32 @@ function Location({ with: shown }: { with: FieldView }) {
   return <Property recordId="r1" kind="incident" field={shown} edits={useRecordEdits('r1')} />;
 }
 
-const answers = (more: Record<string, unknown> = {}) => ({
+const responses = (more: Record<string, unknown> = {}) => ({
   'GET /meta': meta,
   'POST /markdown/preview': { html: '<p>shown</p>' },
   ...more,
 });
 
 describe('a property', () => {
-  it('is edited in place and stored with what its author saw', async () => {
-    const asked = program(answers({ 'POST /records/r1/changes': record([location]) }));
+  it('is edited inline and saved with the edits that its author saw', async () => {
+    const requests = program(responses({ 'POST /records/r1/changes': record([location]) }));
     await show(<Location with={location} />);
     await userEvent.click(screen.getByRole('button', { name: 'Edit: Location' }));
     const box = screen.getByRole('textbox', { name: 'Location' });
     await userEvent.clear(box);
     await userEvent.type(box, 'Floor 3{Enter}');
     await waitFor(() => {
-      expect(asked.at(-1)?.path).toBe('/records/r1/changes');
+      expect(requests.at(-1)?.path).toBe('/records/r1/changes');
     });
-    expect(asked.find((one) => one.path === '/records/r1/changes')?.body).toEqual({
+    expect(requests.find((one) => one.path === '/records/r1/changes')?.body).toEqual({
       action: 'edit',
       changes: [{ op: 'set', field: 'location', value: 'Floor 3', seen: ['e1'] }],
     });
     expect(readDraft('r1/location')).toBeUndefined();
   });
 
-  it('keeps what was typed when it is left, and says so', async () => {
-    program(answers());
+  it('keeps a draft on Escape and indicates it', async () => {
+    program(responses());
     await show(<Location with={location} />);
     await userEvent.click(screen.getByRole('button', { name: 'Edit: Location' }));
     await userEvent.type(screen.getByRole('textbox', { name: 'Location' }), ' east{Escape}');
@@ -58,17 +58,17 @@ describe('a property', () => {
     expect(screen.getByRole('textbox', { name: 'Location' })).toHaveValue('Floor 2 east');
   });
 
-  it('stays open with its text when it cannot be stored', async () => {
-    program(answers({ 'POST /records/r1/changes': () => problem(507, 'disk_full', 'The disk is full.') }));
+  it('stays open with its text when saving fails', async () => {
+    program(responses({ 'POST /records/r1/changes': () => problem(507, 'disk_full', 'The disk is full.') }));
     await show(<Location with={location} />);
     await userEvent.click(screen.getByRole('button', { name: 'Edit: Location' }));
     await userEvent.type(screen.getByRole('textbox', { name: 'Location' }), '!{Enter}');
     expect(await screen.findByRole('textbox', { name: 'Location' })).toHaveValue('Floor 2!');
   });
 
-  it('takes a day alone, and a time of day where one is known', async () => {
+  it('accepts a date with an optional time', async () => {
     const review = field('own_review', { label: 'Review on', type: 'instant', value: null });
-    const asked = program(answers({ 'POST /records/r1/changes': record([review]) }));
+    const requests = program(responses({ 'POST /records/r1/changes': record([review]) }));
     await show(<Location with={review} />);
     await userEvent.click(screen.getByRole('button', { name: 'Edit: Review on' }));
     await userEvent.type(screen.getByLabelText('Review on'), '2026-12-24');
@@ -76,14 +76,14 @@ describe('a property', () => {
     expect(screen.getByLabelText('Review on: time of day')).toHaveValue('');
     await userEvent.click(screen.getByRole('button', { name: 'Save' }));
     await waitFor(() => {
-      expect(asked.find((one) => one.path.endsWith('/changes'))?.body).toMatchObject({
+      expect(requests.find((one) => one.path.endsWith('/changes'))?.body).toMatchObject({
         changes: [{ field: 'own_review', value: new Date(2026, 11, 24).toISOString() }],
       });
     });
   });
 
-  it('claims to have seen only what stood there when editing began', async () => {
-    const asked = program(answers({ 'POST /records/r1/changes': record([location]) }));
+  it('reports as seen only the edits from when editing began', async () => {
+    const requests = program(responses({ 'POST /records/r1/changes': record([location]) }));
     const shown = await show(<Location with={location} />);
     await userEvent.click(screen.getByRole('button', { name: 'Edit: Location' }));
     await userEvent.type(screen.getByRole('textbox', { name: 'Location' }), ' west{Escape}');
@@ -92,34 +92,34 @@ describe('a property', () => {
     await userEvent.click(screen.getByRole('button', { name: 'Edit: Location' }));
     await userEvent.type(screen.getByRole('textbox', { name: 'Location' }), '{Enter}');
     await waitFor(() => {
-      expect(asked.some((one) => one.path.endsWith('/changes'))).toBe(true);
+      expect(requests.some((one) => one.path.endsWith('/changes'))).toBe(true);
     });
-    expect(asked.find((one) => one.path.endsWith('/changes'))?.body).toMatchObject({
+    expect(requests.find((one) => one.path.endsWith('/changes'))?.body).toMatchObject({
       changes: [{ value: 'Floor 2 west', seen: ['e1'] }],
     });
   });
 
-  it('marks what waits to be shared, and shows the fixed without an editor', async () => {
-    program(answers());
+  it('marks an unsynced value and shows a read-only one without an editor', async () => {
+    program(responses());
     await show(<Location with={{ ...location, pending: true, readOnly: true }} />);
     expect(screen.getByRole('img', { name: 'Waiting to be shared' })).toBeVisible();
     expect(screen.queryByRole('button')).toBeNull();
   });
 
-  it('shows both values of a conflict, and settles it with one click', async () => {
+  it('shows both values of a conflict and resolves it with one click', async () => {
     const conflicted = {
       ...location,
       conflicts: [
         { edit: 'e9', value: 'Roof', display: 'Roof', by: mia, at: '2026-03-10T11:00:00Z', device: 'mia-tablet' },
       ],
     };
-    const asked = program(answers({ 'POST /records/r1/changes': record([location]) }));
+    const requests = program(responses({ 'POST /records/r1/changes': record([location]) }));
     await show(<Location with={conflicted} />);
     const card = screen.getByRole('group', { name: /Two people changed “Location”/ });
     expect(within(card).getByText(/by Mia Schneider/)).toHaveTextContent('on mia-tablet');
     expect(within(card).getByRole('button', { name: 'Keep “Floor 2”' })).toBeVisible();
     await userEvent.click(within(card).getByRole('button', { name: 'Use “Roof”' }));
-    expect(asked.find((one) => one.path.endsWith('/changes'))?.body).toEqual({
+    expect(requests.find((one) => one.path.endsWith('/changes'))?.body).toEqual({
       action: 'settle',
       changes: [{ op: 'set', field: 'location', value: 'Roof', seen: ['e1', 'e9'] }],
     });
@@ -153,21 +153,21 @@ function Title() {
 }
 
 describe('a text', () => {
-  it('is stored with the text that its author began from', async () => {
-    const asked = program(answers({ 'POST /records/r1/changes': record([text]) }));
+  it('is saved with its base text', async () => {
+    const requests = program(responses({ 'POST /records/r1/changes': record([text]) }));
     await show(<Description />);
     await userEvent.click(screen.getByRole('button', { name: 'Edit: Description' }));
     await userEvent.type(screen.getByRole('textbox', { name: 'Description' }), '\nthree{Control>}{Enter}{/Control}');
     await waitFor(() => {
-      expect(asked.some((one) => one.path === '/records/r1/changes')).toBe(true);
+      expect(requests.some((one) => one.path === '/records/r1/changes')).toBe(true);
     });
-    expect(asked.find((one) => one.path === '/records/r1/changes')?.body).toMatchObject({
+    expect(requests.find((one) => one.path === '/records/r1/changes')?.body).toMatchObject({
       changes: [{ op: 'text', value: 'one\ntwo\nthree', base: 'one\ntwo', seen: ['e1'] }],
     });
   });
 
-  it('is previewed as the program renders it', async () => {
-    program(answers());
+  it('is previewed as the server renders it', async () => {
+    program(responses());
     await show(<Description />);
     await userEvent.click(screen.getByRole('button', { name: 'Edit: Description' }));
     await userEvent.click(screen.getByRole('radio', { name: 'Preview' }));
@@ -176,16 +176,16 @@ describe('a text', () => {
 });
 
 describe('a title', () => {
-  it('is a heading, and saves on Enter, painting at once', async () => {
+  it('is a heading and is saved optimistically on Enter', async () => {
     const client = newQueryClient();
     client.setQueryData(keys.ticket('r1'), record([field('title', { value: 'VPN' })], { title: 'VPN' }));
-    const asked = program(answers({ 'POST /records/r1/changes': record([], { title: 'VPN down' }) }));
+    const requests = program(responses({ 'POST /records/r1/changes': record([], { title: 'VPN down' }) }));
     await show(<Title />, { client });
     expect(screen.getByRole('heading', { level: 1, name: 'VPN' })).toBeVisible();
     await userEvent.click(screen.getByRole('button', { name: 'VPN' }));
     await userEvent.type(screen.getByRole('textbox', { name: 'Title' }), ' down{Enter}');
     await waitFor(() => {
-      expect(asked.find((one) => one.path.endsWith('/changes'))?.body).toMatchObject({
+      expect(requests.find((one) => one.path.endsWith('/changes'))?.body).toMatchObject({
         changes: [{ value: 'VPN down' }],
       });
     });
@@ -196,7 +196,7 @@ describe('a long text that two people changed', () => {
   const base = 'It prints blank pages since this morning. Toner is full.';
   const mine = 'It prints blank pages since Monday. Toner is full.';
   const theirs = 'It prints blank pages since Tuesday. Toner is full and new.';
-  const clashing = {
+  const conflicting = {
     ...text,
     value: mine,
     conflicts: [
@@ -204,11 +204,11 @@ describe('a long text that two people changed', () => {
     ],
   };
 
-  function Clash() {
+  function ConflictingText() {
     return (
       <LongText
         recordId="r1"
-        field={clashing}
+        field={conflicting}
         edits={useRecordEdits('r1')}
         placeholder="Add a description"
         html="<p>shown</p>"
@@ -216,9 +216,9 @@ describe('a long text that two people changed', () => {
     );
   }
 
-  it('shows what both began from, marks the words of each, and takes the merge as it is edited', async () => {
-    const asked = program(answers({ 'POST /records/r1/changes': record([text]) }));
-    await show(<Clash />);
+  it('shows the base and both diffs, and saves the edited merge', async () => {
+    const requests = program(responses({ 'POST /records/r1/changes': record([text]) }));
+    await show(<ConflictingText />);
     const card = screen.getByRole('group', { name: /Two people changed “Description”/ });
     expect(within(card).getByText(base)).toBeVisible();
     expect(
@@ -237,7 +237,7 @@ describe('a long text that two people changed', () => {
     await userEvent.clear(together);
     await userEvent.type(together, 'Since Monday, or Tuesday.');
     await userEvent.click(within(card).getByRole('button', { name: 'Use the merged text' }));
-    expect(asked.find((one) => one.path.endsWith('/changes'))?.body).toEqual({
+    expect(requests.find((one) => one.path.endsWith('/changes'))?.body).toEqual({
       action: 'settle',
       changes: [
         { op: 'text', field: 'description', value: 'Since Monday, or Tuesday.', base: mine, seen: ['e1', 'e9'] },
@@ -245,18 +245,18 @@ describe('a long text that two people changed', () => {
     });
   });
 
-  it('takes one of the two with one click', async () => {
-    const asked = program(answers({ 'POST /records/r1/changes': record([text]) }));
-    await show(<Clash />);
+  it('accepts either version with one click', async () => {
+    const requests = program(responses({ 'POST /records/r1/changes': record([text]) }));
+    await show(<ConflictingText />);
     await userEvent.click(screen.getByRole('button', { name: 'Use the text by Mia Schneider' }));
-    expect(asked.find((one) => one.path.endsWith('/changes'))?.body).toMatchObject({
+    expect(requests.find((one) => one.path.endsWith('/changes'))?.body).toMatchObject({
       action: 'settle',
       changes: [{ value: theirs, seen: ['e1', 'e9'] }],
     });
   });
 });
 
-describe('a parked change', () => {
+describe('a parked edit', () => {
   const parked = {
     edit: 'e3',
     record: mia,
@@ -270,8 +270,8 @@ describe('a parked change', () => {
     kept: true,
   };
 
-  it('shows why, and all that was typed', async () => {
-    program(answers());
+  it('shows the reason and all typed text', async () => {
+    program(responses());
     const dismiss = vi.fn();
     const take = vi.fn();
     await show(<ParkedCard parked={parked} dismiss={dismiss} useText={take} />);
@@ -287,7 +287,7 @@ describe('a parked change', () => {
   });
 });
 
-it('takes somebody for active until they are said to have left', () => {
+it('treats a person as active by default', () => {
   const active = { name: 'active', value: null };
   expect(presumed('person', active).value).toBe(true);
   expect(presumed('person', { ...active, value: false }).value).toBe(false);

@@ -5,7 +5,7 @@ import { asOptions, offeredOf } from './refOptions';
 const row = (id: string, inactive?: boolean) =>
   ({ id, title: id, ...(inactive === undefined ? {} : { inactive }) }) as Row;
 
-it('offers people who have left only to who types their name, last and marked', () => {
+it('lists inactive people only in a search, last and labelled', () => {
   expect(offeredOf('person', '')).toEqual({ active: ['yes', '-'] });
   expect([offeredOf('person', 'to'), offeredOf('team', '')]).toEqual([{}, {}]);
   expect(

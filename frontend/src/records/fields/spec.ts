@@ -9,7 +9,7 @@ import { siteZone, zoneNames } from '@/lib/zone';
 import { asList, rawText } from '@/state/mutations';
 import { choicesOf, targetOf } from '@/state/metadata';
 
-/** All that an input needs to know of a field. */
+/** Everything that an input needs to know about a field. */
 export interface FieldSpec {
   name: string;
   label: string;
@@ -19,11 +19,11 @@ export interface FieldSpec {
   /** the kind that a reference points to */
   target: string;
   required: boolean;
-  /** an instant means a day */
+  /** the instant is a date without a time */
   day?: boolean;
 }
 
-interface Known {
+interface PartialField {
   name: string;
   label: string;
   type: FieldType;
@@ -34,8 +34,8 @@ interface Known {
   day?: boolean | undefined;
 }
 
-/** Completes what a form or a record says of a field by what the kind's definition says. */
-export function specOf(t: Catalogue, meta: Meta | undefined, kind: string, field: Known): FieldSpec {
+/** Builds a field's spec, filling gaps from the kind's definition. */
+export function specOf(t: Catalogue, meta: Meta | undefined, kind: string, field: PartialField): FieldSpec {
   const defined = meta?.kinds.find((one) => one.name === kind)?.fields.find((one) => one.name === field.name);
   const own = field.choices ?? [];
   const known = (own.length > 0 ? own : choicesOf(meta, kind, field.name)).map((one) => ({
@@ -61,7 +61,7 @@ export function specOf(t: Catalogue, meta: Meta | undefined, kind: string, field
 
 const peopleKinds: readonly string[] = ['person', 'team', 'site'];
 
-/** Text fields that hold one of a known list: a site's code, and a site's time zone. */
+/** Returns the choices for text fields with a fixed set of values: site codes and a site's time zone. */
 function listedChoices(meta: Meta | undefined, kind: string, name: string): Choice[] {
   if (name === 'site')
     return (meta?.sites ?? []).map((site) => ({ key: site.code, label: `${site.name} (${site.code})` }));
@@ -70,18 +70,18 @@ function listedChoices(meta: Meta | undefined, kind: string, name: string): Choi
   return [];
 }
 
-const presumptions: Record<string, Record<string, FieldValue>> = {
+const defaultValues: Record<string, Record<string, FieldValue>> = {
   person: { active: true },
   contract: { notice_unit: 'months', price_period: 'once' },
 };
 
-/** A field with what it stands for while nobody has said anything: somebody is active until they leave. */
+/** Returns the field with its implied default if it is unset. For example, a person is active by default. */
 export function presumed<Field extends Pick<FieldView, 'name' | 'value'>>(kind: string, field: Field): Field {
-  const value = presumptions[kind]?.[field.name];
+  const value = defaultValues[kind]?.[field.name];
   return value !== undefined && field.value === null ? { ...field, value } : field;
 }
 
-/** A field's value in words. References are shown by what the program calls them. */
+/** Formats a field's value for display. References use the display name from the server. */
 export function valueText(
   t: Catalogue,
   language: string,

@@ -15,7 +15,7 @@ const row = (part: Partial<ChangeView>): ChangeView => ({
   ...part,
 });
 
-it('gives all that a text was, the newest first', () => {
+it('returns all versions of a text, newest first', () => {
   const rows = [
     row({ edit: '1', field: 'body', to: 'One' }),
     row({ edit: '2', field: 'title', to: 'Another field' }),

@@ -1,6 +1,6 @@
 import type { ChangeView } from '@/bridge/api.gen';
 
-/** What a text was from an edit on. */
+/** The content of a text after one edit. */
 export interface Version {
   edit: string;
   at: string;
@@ -8,7 +8,7 @@ export interface Version {
   text: string;
 }
 
-/** All that a text was, the newest first. Versions that were removed for good, or never took effect, are not among them. */
+/** Returns all versions of a text, newest first, except those that were erased or never applied. */
 export function versionsOf(rows: readonly ChangeView[], field: string): Version[] {
   return rows
     .filter((row) => row.field === field && typeof row.to === 'string' && row.result !== 'parked')

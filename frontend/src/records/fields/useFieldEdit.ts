@@ -6,13 +6,13 @@ import type { Baseline } from '@/state/mutations';
 import { dropDraft, readDraft, writeDraft } from '@/state/drafts';
 import type { RecordEdits } from '@/state/edits';
 
-interface KeptEdit {
+interface FieldDraft {
   value: FieldValue;
   before: FieldValue;
   seen: Seen;
 }
 
-function isKeptEdit(value: unknown): value is KeptEdit {
+function isFieldDraft(value: unknown): value is FieldDraft {
   return (
     typeof value === 'object' &&
     value !== null &&
@@ -33,28 +33,28 @@ export interface FieldEdit {
   editing: Editing | null;
   begin: () => void;
   change: (value: FieldValue, display?: string) => void;
-  /** stores it and closes; stays open when that fails */
+  /** saves the value and closes the editor, which reopens if saving fails */
   commit: (value?: FieldValue, display?: string) => Promise<void>;
-  /** closes; what was typed stays as a draft */
+  /** closes the editor and keeps the typed value as a draft */
   leave: () => void;
   discard: () => void;
   hasDraft: boolean;
 }
 
 /**
- * One field edited in place. What its author saw is taken when editing begins, and kept with the draft, so that a change
- * made meanwhile by somebody else is never mistaken for seen.
+ * Manages the inline editing of one field. The baseline is captured when editing begins and stored with the draft, so that a concurrent
+ * edit by someone else is never treated as seen.
  */
 export function useFieldEdit(recordId: string, field: FieldView, edits: RecordEdits): FieldEdit {
   const key = `${recordId}/${field.name}`;
   const [editing, setEditing] = useState<Editing | null>(null);
-  const [hasDraft, setHasDraft] = useState(() => isKeptEdit(readDraft(key)));
+  const [hasDraft, setHasDraft] = useState(() => isFieldDraft(readDraft(key)));
 
   const begin = () => {
-    const kept = readDraft(key);
+    const draft = readDraft(key);
     setEditing(
-      isKeptEdit(kept)
-        ? { value: kept.value, display: undefined, before: { value: kept.before, seen: kept.seen } }
+      isFieldDraft(draft)
+        ? { value: draft.value, display: undefined, before: { value: draft.before, seen: draft.seen } }
         : {
             value: wasRemoved(field.value) ? '' : field.value,
             display: field.display,
@@ -70,7 +70,7 @@ export function useFieldEdit(recordId: string, field: FieldView, edits: RecordEd
   const change = (value: FieldValue, display?: string) => {
     setEditing((now) => {
       if (now === null) return null;
-      writeDraft(key, { value, before: now.before.value, seen: now.before.seen } satisfies KeptEdit);
+      writeDraft(key, { value, before: now.before.value, seen: now.before.seen } satisfies FieldDraft);
       return { ...now, value, display };
     });
   };
@@ -84,11 +84,11 @@ export function useFieldEdit(recordId: string, field: FieldView, edits: RecordEd
       setHasDraft(false);
       return;
     }
-    writeDraft(key, { value: next, before: editing.before.value, seen: editing.before.seen } satisfies KeptEdit);
+    writeDraft(key, { value: next, before: editing.before.value, seen: editing.before.seen } satisfies FieldDraft);
     setEditing({ ...editing, value: next, display: shown });
   };
   const leave = () => {
-    setHasDraft(isKeptEdit(readDraft(key)));
+    setHasDraft(isFieldDraft(readDraft(key)));
     setEditing(null);
   };
   return { editing, begin, change, commit, leave, discard, hasDraft };

@@ -1,13 +1,16 @@
 import { type KeyboardEvent, useEffect, useRef } from 'react';
 
-/** The first input that holds something unfinished, such as a date without its year: its value is empty, and would be lost. The browser says what it lacks. */
+/**
+ * Returns the first input with incomplete content, such as a date without a year, and has the browser show its validation message. Such an
+ * input's value is empty, so the content would be lost.
+ */
 export function halfTyped(within: ParentNode): HTMLElement | null {
   const input = [...within.querySelectorAll('input')].find((one) => one.validity.badInput || one.validity.customError);
   input?.reportValidity();
   return input ?? null;
 }
 
-/** The first field of the page's forms in which words stand that nothing was chosen for, or that is typed by half. */
+/** Returns the first form field on the page that has unmatched picker text or incomplete content. */
 export function fieldLeftOpen(): HTMLElement | null {
   const forms = [...document.querySelectorAll('form')];
   return (
@@ -16,44 +19,44 @@ export function fieldLeftOpen(): HTMLElement | null {
   );
 }
 
-const lookMs = 20;
-const looksMax = 100;
+const pollMs = 20;
+const maxPolls = 100;
 
-/** Waits until no field still looks for what its words mean. */
-async function fieldsSettled(): Promise<void> {
+/** Waits until no picker is still resolving its typed text. */
+async function waitForPickers(): Promise<void> {
   let quiet = 0;
-  for (let looks = 0; looks < looksMax; looks++) {
-    // Also where nothing is looked for: the field in which the key was pressed takes what was typed there first.
+  for (let polls = 0; polls < maxPolls; polls++) {
+    // Always yield once, so that the field in which the key was pressed can commit its text first.
     await new Promise((resolve) => {
-      setTimeout(resolve, looks === 0 ? 0 : lookMs);
+      setTimeout(resolve, polls === 0 ? 0 : pollMs);
     });
-    // Between the end of a search and what a field takes from it, neither shows for a moment: so it has to be quiet twice.
+    // A picker looks idle for a moment between finishing its search and applying the result, so require two idle polls.
     quiet = document.querySelector('form [data-settling]') === null ? quiet + 1 : 0;
     if (quiet === 2) return;
   }
 }
 
 interface Submission {
-  /** sends the form as it is once its fields know what was typed in them; a second press meanwhile is the same one */
+  /** submits the form once its pickers have resolved their text; calls made in the meantime are ignored */
   send: (another?: boolean) => void;
-  /** sends it by Ctrl Enter from any field, with Shift for another one; gives whether the key was that one */
+  /** submits on Ctrl+Enter, or submits and starts another on Ctrl+Shift+Enter; returns whether it handled the key */
   onKey: (event: KeyboardEvent) => boolean;
 }
 
 export function useSubmission(submit: (another: boolean) => Promise<void>): Submission {
   const latest = useRef(submit);
-  const underWay = useRef(false);
+  const inFlight = useRef(false);
   useEffect(() => {
     latest.current = submit;
   });
   const send = (another = false) => {
-    // A double click comes before anything drawn could hold it back.
-    if (underWay.current) return;
-    underWay.current = true;
-    void fieldsSettled()
+    // A double click arrives before React can disable the button.
+    if (inFlight.current) return;
+    inFlight.current = true;
+    void waitForPickers()
       .then(() => latest.current(another))
       .finally(() => {
-        underWay.current = false;
+        inFlight.current = false;
       });
   };
   return {

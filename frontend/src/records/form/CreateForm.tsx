@@ -24,7 +24,7 @@ interface Draft {
   id: string;
   values: Values;
   names: Record<string, string>;
-  /** the key of the one that filled it in advance */
+  /** the key of the template that prefilled the form */
   template?: string;
 }
 
@@ -36,26 +36,26 @@ const empty: Draft = { id: '', values: {}, names: {} };
 
 interface CreateFormProps {
   kind: Kind;
-  /** the fields that are asked for, in this order */
+  /** the fields to show, in order */
   fields: readonly string[];
-  /** those that are asked for on wish */
+  /** optional fields that appear when the form is expanded */
   more?: readonly string[];
   required: readonly string[];
-  /** what is said of a required field that is empty; without it, its name */
+  /** the error for an empty required field; the default names the field */
   missing?: string;
   submitLabel: string;
   hint?: string;
-  /** what fields hold before anything is typed */
+  /** the initial field values */
   initial?: Values;
-  /** what the records are called that these values refer to */
+  /** the titles of the records that the initial values refer to */
   names?: Readonly<Record<string, string>>;
-  /** what fields are proposed to hold, from what others do; a field that somebody filled in otherwise keeps that */
+  /** derives suggested values from other fields; values that the user entered are not overwritten */
   proposed?: (values: Values) => Values;
-  /** fields that the next one belongs with, such as a figure and its unit: both stay on one row */
+  /** fields that share a row with the next field, such as a number and its unit */
   paired?: readonly string[];
-  /** text and preview beside each other */
+  /** shows the text and its preview side by side */
   wideText?: boolean;
-  /** under which what is typed is kept, where the kind has another form too */
+  /** the draft's storage key, for kinds with more than one form */
   draftKey?: string;
   onCreated: (record: RecordView) => void;
   onBack: () => void;
@@ -64,7 +64,7 @@ interface CreateFormProps {
 const isBlank = (value: FieldValue | undefined): boolean =>
   value === undefined || value === null || value === '' || (Array.isArray(value) && value.length === 0);
 
-/** A new record of a kind. What is typed survives leaving; creating again after an error makes no second record. */
+/** The form for creating a record. The draft survives navigation, and a retry after an error does not create a duplicate. */
 export function CreateForm({
   kind,
   fields,
@@ -88,10 +88,10 @@ export function CreateForm({
   const [draft, setDraft, drop, restored] = useDraft<Draft>(draftKey, empty, isDraft);
   const [tried, setTried] = useState(false);
   const [busy, setBusy] = useState(false);
-  const [unfolded, setUnfolded] = useState(false);
+  const [expanded, setExpanded] = useState(false);
   useShortcuts([{ keys: 'Escape', label: t.shortcuts.back, group: 'everywhere', run: onBack }]);
   const defined = meta?.kinds.find((one) => one.name === kind)?.fields ?? [];
-  const shown = [...fields, ...more.filter((name) => unfolded || !isBlank(draft.values[name]))];
+  const shown = [...fields, ...more.filter((name) => expanded || !isBlank(draft.values[name]))];
   const specs = shown.flatMap((name) => {
     const field = defined.find((one) => one.name === name);
     return field === undefined || !isAskedWith(field.shownWhen, { ...initial, ...draft.values })
@@ -100,7 +100,7 @@ export function CreateForm({
   });
   const templates = useKind(kind).detail?.templates ?? [];
   const tasks = templates.find((one) => one.key === draft.template)?.tasks ?? [];
-  const fillIn = (key: string | null) => {
+  const applyTemplate = (key: string | null) => {
     const chosen = templates.find((one) => one.key === key);
     setDraft({
       ...draft,
@@ -109,8 +109,8 @@ export function CreateForm({
       template: key ?? '',
     });
   };
-  /** What other fields follow with when one has changed. */
-  const following = (changed: string, values: Values): Values => {
+  /** Returns the suggested values to apply to other fields after one field has changed. */
+  const dependentValues = (changed: string, values: Values): Values => {
     const before = proposed?.(draft.values) ?? {};
     const moved = Object.entries(proposed?.(values) ?? {}).filter(([name, value]) => value !== before[name]);
     return Object.fromEntries(
@@ -122,13 +122,13 @@ export function CreateForm({
     setDraft({
       ...draft,
       id: draft.id || newId(),
-      values: { ...values, ...following(spec.name, values) },
+      values: { ...values, ...dependentValues(spec.name, values) },
       names: display === undefined ? draft.names : { ...draft.names, [spec.name]: display },
     });
   };
   const submit = async () => {
     setTried(true);
-    // A switch that is off says no.
+    // An untouched required switch counts as false.
     const off = specs.filter((spec) => spec.required && spec.type === 'flag').map(({ name }) => [name, false] as const);
     const values: Values = { ...Object.fromEntries(off), ...initial, ...draft.values };
     if (busy || specs.some((spec) => spec.required && isBlank(values[spec.name]))) return;
@@ -155,7 +155,7 @@ export function CreateForm({
   };
   const { send, onKey } = useSubmission(submit);
   return (
-    // Ctrl Enter works from every input inside.
+    // Ctrl+Enter works from every input inside.
     // eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
     <form
       className={classes.form}
@@ -181,7 +181,7 @@ export function CreateForm({
           placeholder={t.newTicket.template}
           clearable
           value={draft.template === '' ? null : (draft.template ?? null)}
-          onChange={fillIn}
+          onChange={applyTemplate}
           data={templates.map((one) => ({ value: one.key, label: t.common.word(one.label) }))}
           w={240}
         />
@@ -234,12 +234,12 @@ export function CreateForm({
             variant="subtle"
             color="gray"
             size="compact-sm"
-            aria-expanded={unfolded}
+            aria-expanded={expanded}
             onClick={() => {
-              setUnfolded(!unfolded);
+              setExpanded(!expanded);
             }}
           >
-            {unfolded ? t.ticket.fewer : t.ticket.more}
+            {expanded ? t.ticket.fewer : t.ticket.more}
           </Button>
         </div>
       )}

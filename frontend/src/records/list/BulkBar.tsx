@@ -25,25 +25,25 @@ export type BulkDialog = 'assign' | 'tag' | 'change' | 'reply' | 'macro' | 'merg
 
 interface BulkProps {
   ids: readonly string[];
-  /** every record of the list is meant, not only the ids */
+  /** the selection is the whole list, not only `ids` */
   all: boolean;
   selectAll: () => void;
-  /** all records of the list that the ids are from */
+  /** the bulk target for the whole list */
   whole: Extract<BulkTarget, { list: unknown }>;
   total: number;
   kind: KindDetail | undefined;
   dialog: BulkDialog;
   setDialog: (dialog: BulkDialog) => void;
   clear: () => void;
-  /** whether a selection is on the screen; the dialogs work on the active row too */
+  /** whether to show the toolbar; the dialogs also work on the active row without a selection */
   bar: boolean;
-  /** the field that says who works on a record; without it nobody can be assigned */
+  /** the assignee or owner field; without it, assigning is not offered */
   whose: string | undefined;
   tagged: boolean;
   words: ListWords;
 }
 
-/** What can be done with the selected rows, or with all of the list, at once. */
+/** The toolbar and dialogs for bulk actions on the selected rows or the whole list. */
 export function BulkBar(props: BulkProps) {
   const { ids, all, selectAll, whole, total, kind, setDialog, clear, bar, whose, tagged, words } = props;
   const t = useText();
@@ -52,11 +52,11 @@ export function BulkBar(props: BulkProps) {
   const undo = useUndo();
   const macros = useQuery(queries.macros(whole.list.kind ?? [])).data ?? [];
   const [busy, setBusy] = useState(false);
-  const meant: BulkTarget = all ? whole : { records: ids };
+  const target: BulkTarget = all ? whole : { records: ids };
   const size = all ? total : ids.length;
   const tooMany = size > bulkEditMax;
   const dialog = tooMany ? null : props.dialog;
-  // A dialog that a key asked for meanwhile must not open once the list is narrower.
+  // Reset a dialog that a shortcut requested while too many records were selected, so that it does not open later.
   useEffect(() => {
     if (tooMany && props.dialog !== null) setDialog(null);
   }, [tooMany, props.dialog, setDialog]);
@@ -69,7 +69,7 @@ export function BulkBar(props: BulkProps) {
     setDialog(null);
     setBusy(true);
     try {
-      const { changed, refused } = await bulkEdit(client, meant, {
+      const { changed, refused } = await bulkEdit(client, target, {
         action,
         ...(along ?? { changes }),
       });
@@ -82,7 +82,7 @@ export function BulkBar(props: BulkProps) {
     }
   };
   const assign = (person: string) => void run('assign', [{ op: 'set', field: whose ?? '', value: person, seen: [] }]);
-  const opens = (next: BulkDialog, label: string) => (
+  const dialogButton = (next: BulkDialog, label: string) => (
     <Button
       variant="default"
       size="compact-sm"
@@ -94,7 +94,7 @@ export function BulkBar(props: BulkProps) {
       {label}…
     </Button>
   );
-  const shut = () => {
+  const closeDialog = () => {
     setDialog(null);
   };
 
@@ -121,14 +121,14 @@ export function BulkBar(props: BulkProps) {
               {t.tickets.bulkTake}
             </Button>
           )}
-          {whose !== undefined && opens('assign', t.tickets.bulkAssign)}
-          {tagged && opens('tag', t.tickets.bulkTag)}
-          {kind !== undefined && opens('change', t.records.bulkChange)}
-          {kind?.traits.includes('discussed') === true && opens('reply', t.records.bulkReply)}
-          {macros.length > 0 && opens('macro', t.macros.many)}
-          {More !== undefined && <More meant={meant} count={size} />}
-          {mergeable && opens('merge', t.merging.many)}
-          {ofTickets && mayMakeProblems && opens('problem', t.problems.behind)}
+          {whose !== undefined && dialogButton('assign', t.tickets.bulkAssign)}
+          {tagged && dialogButton('tag', t.tickets.bulkTag)}
+          {kind !== undefined && dialogButton('change', t.records.bulkChange)}
+          {kind?.traits.includes('discussed') === true && dialogButton('reply', t.records.bulkReply)}
+          {macros.length > 0 && dialogButton('macro', t.macros.many)}
+          {More !== undefined && <More meant={target} count={size} />}
+          {mergeable && dialogButton('merge', t.merging.many)}
+          {ofTickets && mayMakeProblems && dialogButton('problem', t.problems.behind)}
           <Button variant="subtle" color="gray" size="compact-sm" onClick={clear}>
             {t.common.clear}
           </Button>
@@ -136,7 +136,7 @@ export function BulkBar(props: BulkProps) {
       )}
       <Dialog
         opened={dialog === 'assign'}
-        onClose={shut}
+        onClose={closeDialog}
         title={words.bulkPreview(size, t.tickets.bulkAssign)}
         size="sm"
       >
@@ -151,34 +151,53 @@ export function BulkBar(props: BulkProps) {
           }}
         />
       </Dialog>
-      <Dialog opened={dialog === 'tag'} onClose={shut} title={words.bulkPreview(size, t.tickets.bulkTag)} size="sm">
+      <Dialog
+        opened={dialog === 'tag'}
+        onClose={closeDialog}
+        title={words.bulkPreview(size, t.tickets.bulkTag)}
+        size="sm"
+      >
         <TagForm
           submit={(word) => {
             void run('tag', [{ op: 'add', field: 'tags', value: word }]);
           }}
         />
       </Dialog>
-      <Dialog opened={dialog === 'reply'} onClose={shut} title={words.bulkPreview(size, t.records.bulkReply)}>
-        <BulkReply id={ids[0] ?? ''} meant={meant} words={words} submit={(reply) => void run('reply', [], { reply })} />
+      <Dialog opened={dialog === 'reply'} onClose={closeDialog} title={words.bulkPreview(size, t.records.bulkReply)}>
+        <BulkReply
+          id={ids[0] ?? ''}
+          meant={target}
+          words={words}
+          submit={(reply) => void run('reply', [], { reply })}
+        />
       </Dialog>
-      <Dialog opened={dialog === 'macro'} onClose={shut} title={words.bulkPreview(size, t.macros.many)}>
-        <BulkMacro macros={macros} meant={meant} words={words} submit={(macro) => void run('macro', [], { macro })} />
+      <Dialog opened={dialog === 'macro'} onClose={closeDialog} title={words.bulkPreview(size, t.macros.many)}>
+        <BulkMacro macros={macros} meant={target} words={words} submit={(macro) => void run('macro', [], { macro })} />
       </Dialog>
-      <Dialog opened={dialog === 'merge'} onClose={shut} title={t.merging.title(ids.length, '')}>
+      <Dialog opened={dialog === 'merge'} onClose={closeDialog} title={t.merging.title(ids.length, '')}>
         <MergeForm
           ids={ids}
           close={(merged) => {
-            shut();
+            closeDialog();
             if (merged) clear();
           }}
         />
       </Dialog>
-      <Dialog opened={dialog === 'problem'} onClose={shut} title={words.bulkPreview(size, t.problems.behind)}>
-        <ProblemForm ids={ids} close={shut} />
+      <Dialog opened={dialog === 'problem'} onClose={closeDialog} title={words.bulkPreview(size, t.problems.behind)}>
+        <ProblemForm ids={ids} close={closeDialog} />
       </Dialog>
       {kind !== undefined && (
-        <Dialog opened={dialog === 'change'} onClose={shut} title={words.bulkPreview(size, t.records.bulkChange)}>
-          <BulkChange kind={kind} meant={meant} words={words} submit={(action, changes) => void run(action, changes)} />
+        <Dialog
+          opened={dialog === 'change'}
+          onClose={closeDialog}
+          title={words.bulkPreview(size, t.records.bulkChange)}
+        >
+          <BulkChange
+            kind={kind}
+            meant={target}
+            words={words}
+            submit={(action, changes) => void run(action, changes)}
+          />
         </Dialog>
       )}
     </>

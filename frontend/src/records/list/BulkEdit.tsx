@@ -13,7 +13,7 @@ import { FieldInput } from '@/records/fields/FieldInput';
 import { specOf } from '@/records/fields/spec';
 import type { ListWords } from './listDefinition';
 
-interface BulkChangeProps {
+interface BulkEditProps {
   kind: KindDetail;
   meant: BulkTarget;
   words: ListWords;
@@ -21,10 +21,10 @@ interface BulkChangeProps {
 }
 
 const typingMs = 300;
-const namedMax = 3;
+const maxListedRecords = 3;
 
-/** Fields that many records can have in common. */
-const isCommon = (kind: KindDetail, field: FieldMeta): boolean =>
+/** Reports whether a field can be set to the same value on many records. */
+const isBulkEditable = (kind: KindDetail, field: FieldMeta): boolean =>
   !field.readOnly &&
   field.name !== kind.title &&
   field.name !== 'merged_into' && // which has a dialog of its own
@@ -32,42 +32,45 @@ const isCommon = (kind: KindDetail, field: FieldMeta): boolean =>
   !['entry', 'link'].includes(field.type) &&
   !field.name.endsWith('_reason');
 
-/** What the steps to a state ask for, whichever state they lead from. */
-function askedBy(kind: KindDetail, state: string): string[] {
+/** Returns the fields that any transition into a state requires. */
+function fieldsRequiredForState(kind: KindDetail, state: string): string[] {
   return [
     ...new Set(kind.states.flatMap(({ steps }) => steps.flatMap((step) => (step.to === state ? step.required : [])))),
   ];
 }
 
-/** A priority follows from impact and urgency, unless somebody gives a reason for another one. */
+/** Reports whether setting the field overrides the priority, which is otherwise derived from impact and urgency. */
 const isOverride = (field: FieldMeta): boolean => field.name === 'priority' && field.readOnly;
 
-/** The fields that have to be filled in with a value. */
-function askedWith(kind: KindDetail, field: FieldMeta | undefined, value: FieldValue): string[] {
+/** Returns the additional fields that are required when a field is set to a value. */
+function additionalRequiredFields(kind: KindDetail, field: FieldMeta | undefined, value: FieldValue): string[] {
   if (field !== undefined && isOverride(field)) return ['priority_reason'];
-  return field?.rule === 'state' && typeof value === 'string' ? askedBy(kind, value) : [];
+  return field?.rule === 'state' && typeof value === 'string' ? fieldsRequiredForState(kind, value) : [];
 }
 
-/** Changes one field, or the state, of many records: says beforehand how many take it, and why others do not. */
-export function BulkChange({ kind, meant, words, submit }: BulkChangeProps) {
+/** Edits one field or the state of many records, previewing how many will be updated and why others will not. */
+export function BulkChange({ kind, meant, words, submit }: BulkEditProps) {
   const t = useText();
   const meta = useMeta();
   const [name, setName] = useState<string | null>(null);
   const [value, setValue] = useState<FieldValue>(null);
   const [display, setDisplay] = useState('');
-  const [along, setAlong] = useState<Values>({});
+  const [extraValues, setExtraValues] = useState<Values>({});
   const field = kind.fields.find((one) => one.name === name);
-  const asked = askedWith(kind, field, value).flatMap((one) => kind.fields.find((known) => known.name === one) ?? []);
+  const extraFields = additionalRequiredFields(kind, field, value).flatMap(
+    (one) => kind.fields.find((known) => known.name === one) ?? [],
+  );
   // A status change needs its fields only for the records that lack them, and the preview names those.
   const isStatus = field?.rule === 'state';
-  const given = Object.fromEntries(Object.entries(along).filter(([, one]) => (one ?? '') !== ''));
-  const complete = isStatus || asked.every((one) => one.name in given);
-  const changes = field === undefined || !complete ? [] : changesTo(field, value, given);
-  const [settled] = useDebouncedValue(JSON.stringify(changes), typingMs);
+  const given = Object.fromEntries(Object.entries(extraValues).filter(([, one]) => (one ?? '') !== ''));
+  const complete = isStatus || extraFields.every((one) => one.name in given);
+  const changes = field === undefined || !complete ? [] : buildMutations(field, value, given);
+  const [debouncedChanges] = useDebouncedValue(JSON.stringify(changes), typingMs);
   const plan = useQuery({
-    queryKey: ['bulk', meant, settled],
-    queryFn: () => api.bulkEdit({ ...meant, action: 'edit', changes: JSON.parse(settled) as Mutation[], dry: true }),
-    enabled: settled !== '[]',
+    queryKey: ['bulk', meant, debouncedChanges],
+    queryFn: () =>
+      api.bulkEdit({ ...meant, action: 'edit', changes: JSON.parse(debouncedChanges) as Mutation[], dry: true }),
+    enabled: debouncedChanges !== '[]',
     gcTime: 0,
   });
   const send = (event: SubmitEvent<HTMLFormElement>) => {
@@ -83,7 +86,7 @@ export function BulkChange({ kind, meant, words, submit }: BulkChangeProps) {
           type: 'choice',
           rule: 'register',
           choices: kind.fields
-            .filter((one) => isCommon(kind, one) || isOverride(one))
+            .filter((one) => isBulkEditable(kind, one) || isOverride(one))
             .map((one) => ({ key: one.name, label: fieldLabel(t, one.name, one.label) })),
           target: '',
           required: false,
@@ -93,7 +96,7 @@ export function BulkChange({ kind, meant, words, submit }: BulkChangeProps) {
           setName(typeof next === 'string' ? next : null);
           setValue(null);
           setDisplay('');
-          setAlong({});
+          setExtraValues({});
         }}
         autoFocus
       />
@@ -111,18 +114,18 @@ export function BulkChange({ kind, meant, words, submit }: BulkChangeProps) {
           onChange={(next, called) => {
             setValue(next);
             setDisplay(called ?? '');
-            if (isStatus) setAlong({});
+            if (isStatus) setExtraValues({});
           }}
           {...(field.rule === 'set' ? { description: t.records.bulkAdds } : {})}
         />
       )}
-      {asked.map((one) => (
+      {extraFields.map((one) => (
         <FieldInput
           key={one.name}
           spec={specOf(t, meta, kind.name, { ...one, required: !isStatus })}
-          value={along[one.name] ?? null}
+          value={extraValues[one.name] ?? null}
           onChange={(next) => {
-            setAlong({ ...along, [one.name]: next });
+            setExtraValues({ ...extraValues, [one.name]: next });
           }}
           minRows={2}
           {...(isStatus ? { description: t.records.bulkOnlyEmpty } : {})}
@@ -138,8 +141,8 @@ export function BulkChange({ kind, meant, words, submit }: BulkChangeProps) {
   );
 }
 
-/** The steps that bring a record to what was chosen; what each of them shows now is filled in by the program. */
-function changesTo(field: FieldMeta, value: FieldValue, along: Values): Mutation[] {
+/** Builds the mutations for the chosen value. The server fills in each record's current state and seen edits. */
+function buildMutations(field: FieldMeta, value: FieldValue, along: Values): Mutation[] {
   if (field.rule === 'set') return asList(value).map((one) => ({ op: 'add', field: field.name, value: one }));
   if (isOverride(field) && value === null) return [];
   if (field.rule !== 'state')
@@ -152,7 +155,7 @@ function changesTo(field: FieldMeta, value: FieldValue, along: Values): Mutation
   return typeof value === 'string' && value !== '' ? [{ op: 'transition', to: value, from: '', with: along }] : [];
 }
 
-/** Types whose value the program does not write in the reader's locale. The form above the preview shows it. */
+/** The server does not localise values of these types, so the preview omits them. The form above shows them. */
 const unformatted = ['instant', 'money', 'flag'];
 const shownMax = 60;
 
@@ -191,12 +194,12 @@ export function Preview({ plan, words }: { plan: ManyChanged; words: ListWords }
         <div key={reason.sentence} className="muted">
           {t.records.bulkUnfit(reason.count)}: {t.errors.said(reason.code, reason.sentence)}
           <ul style={{ margin: 0 }}>
-            {reason.records.slice(0, namedMax).map((record) => (
+            {reason.records.slice(0, maxListedRecords).map((record) => (
               <li key={record.id}>
                 {record.number} {record.title}
               </li>
             ))}
-            {reason.count > namedMax && <li>{t.records.bulkOthers(reason.count - namedMax)}</li>}
+            {reason.count > maxListedRecords && <li>{t.records.bulkOthers(reason.count - maxListedRecords)}</li>}
           </ul>{' '}
         </div>
       ))}

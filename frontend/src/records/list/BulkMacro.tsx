@@ -16,21 +16,21 @@ interface BulkMacroProps {
   submit: (macro: string) => void;
 }
 
-/** Uses a macro on many records: a digit chooses it, then it says how many take it and why others do not, and Enter does it. */
+/** Runs a macro on many records: a digit selects it, a preview shows the effect, and Enter applies it. */
 export function BulkMacro({ macros, meant, words, submit }: BulkMacroProps) {
   const t = useText();
   const [chosen, setChosen] = useState('');
-  const go = useRef<HTMLButtonElement>(null);
+  const applyButton = useRef<HTMLButtonElement>(null);
   const plan = useQuery({
     queryKey: ['bulk', meant, 'macro', chosen],
     queryFn: () => api.bulkEdit({ ...meant, action: 'macro', macro: chosen, dry: true }),
     enabled: chosen !== '',
     gcTime: 0,
   });
-  const fits = plan.data !== undefined && plan.data.changed > 0;
+  const canApply = plan.data !== undefined && plan.data.changed > 0;
   useEffect(() => {
-    if (fits) go.current?.focus();
-  }, [fits, chosen]);
+    if (canApply) applyButton.current?.focus();
+  }, [canApply, chosen]);
   return (
     <div style={{ display: 'grid', gap: 12 }}>
       <MacroList
@@ -44,8 +44,8 @@ export function BulkMacro({ macros, meant, words, submit }: BulkMacroProps) {
       {plan.data !== undefined && <Preview plan={plan.data} words={words} />}
       <Group gap={8}>
         <Button
-          ref={go}
-          disabled={!fits}
+          ref={applyButton}
+          disabled={!canApply}
           loading={plan.isFetching}
           onClick={() => {
             submit(chosen);

@@ -9,14 +9,14 @@ import { Preview } from './BulkEdit';
 import type { ListWords } from './listDefinition';
 
 interface BulkReplyProps {
-  /** one of the records, for which the texts are shown */
+  /** the ID of one selected record, used to preview the responses */
   id: string;
   meant: BulkTarget;
   words: ListWords;
   submit: (reply: string) => void;
 }
 
-/** Sends a ready text to many records, with what it changes: says beforehand how it reads, how many take it, and why others do not. */
+/** Sends a canned response and its field edits to many records, after previewing the text and the effect. */
 export function BulkReply({ id, meant, words, submit }: BulkReplyProps) {
   const t = useText();
   const [key, setKey] = useState<string | null>(null);

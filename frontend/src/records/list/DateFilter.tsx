@@ -3,8 +3,8 @@ import { IconChevronDown } from '@tabler/icons-react';
 import type { Catalogue } from '@/lib/i18n';
 import { useLanguage, useText } from '@/state/language';
 
-/** Spans that stay true from day to day, as the program takes them. */
-const spans = {
+/** Relative date ranges in the API's filter syntax. */
+const presetRanges = {
   overdue: '..now',
   today: 'today',
   nextWeek: 'today..today+7',
@@ -12,36 +12,38 @@ const spans = {
   lastMonth: 'today-30..today',
   none: '-',
 } as const;
-type Span = keyof typeof spans;
+type PresetRange = keyof typeof presetRanges;
 
-const spanNames = Object.keys(spans) as Span[];
+const presetNames = Object.keys(presetRanges) as PresetRange[];
 
 const dayPattern = /^\d{4}-\d\d-\d\d$/;
 
-function dayIn(language: string, day: string): string {
+function formatFilterDay(language: string, day: string): string {
   return dayPattern.test(day) ? new Date(`${day}T12:00:00`).toLocaleDateString(language, { dateStyle: 'medium' }) : day;
 }
 
-/** A span of time in words. */
+/** Formats a date range for display. */
 export function spanWords(t: Catalogue, language: string, span: string): string {
-  const known = spanNames.find((name) => spans[name] === span);
+  const known = presetNames.find((name) => presetRanges[name] === span);
   if (known !== undefined) return t.records.date[known];
   const [from = '', to = from] = span.split('..');
-  if (from === to) return dayIn(language, from);
-  if (from === '') return t.records.date.until(dayIn(language, to));
-  return to === '' ? t.records.date.since(dayIn(language, from)) : `${dayIn(language, from)} – ${dayIn(language, to)}`;
+  if (from === to) return formatFilterDay(language, from);
+  if (from === '') return t.records.date.until(formatFilterDay(language, to));
+  return to === ''
+    ? t.records.date.since(formatFilterDay(language, from))
+    : `${formatFilterDay(language, from)} – ${formatFilterDay(language, to)}`;
 }
 
 interface DateFilterProps {
   label: string;
-  /** as the program takes it; empty where there is no filter */
+  /** the range in the API's filter syntax, or empty for no filter */
   span: string;
   onChange: (span: string) => void;
-  /** opens by itself, when the filter was just added */
+  /** opens the popover initially, for a filter that was just added */
   open?: boolean;
 }
 
-/** Keeps what lies within some days. */
+/** Filters a list by a date range. */
 export function DateFilter({ label, span, onChange, open = false }: DateFilterProps) {
   const t = useText();
   const language = useLanguage();
@@ -84,16 +86,16 @@ export function DateFilter({ label, span, onChange, open = false }: DateFilterPr
               }}
             />
           </Group>
-          {spanNames.map((name) => (
+          {presetNames.map((name) => (
             <Button
               key={name}
-              variant={spans[name] === span ? 'light' : 'subtle'}
+              variant={presetRanges[name] === span ? 'light' : 'subtle'}
               color="gray"
               size="compact-sm"
               justify="start"
-              aria-pressed={spans[name] === span}
+              aria-pressed={presetRanges[name] === span}
               onClick={() => {
-                onChange(spans[name]);
+                onChange(presetRanges[name]);
               }}
             >
               {t.records.date[name]}

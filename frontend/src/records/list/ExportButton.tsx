@@ -9,25 +9,25 @@ import { useAllKinds } from '../kinds';
 import { readerOf } from '../pdf/readerLocale';
 import type { RecordColumn } from './columns';
 
-interface SaveTableProps {
+interface ExportButtonProps {
   title: string;
   kinds: readonly string[];
-  /** what the program is asked for the list */
+  /** the list's query parameters */
   request: Record<string, string | string[]>;
   columns: readonly RecordColumn[];
 }
 
 const formats = ['xlsx', 'csv', 'pdf'] as const;
 
-/** Saves the whole list, as it is filtered and with the columns that are shown, for a spreadsheet. */
-export function SaveTable({ title, kinds, request, columns }: SaveTableProps) {
+/** Exports the whole filtered list with its visible columns as XLSX, CSV or PDF. */
+export function SaveTable({ title, kinds, request, columns }: ExportButtonProps) {
   const t = useText();
   const language = useLanguage();
   const known = useAllKinds().filter((kind) => kinds.includes(kind.kind));
   const save = (format: (typeof formats)[number]) => {
-    // Without a number nothing in the rows tells an import what they are; a workbook says it on its sheet.
-    const named = format !== 'csv' || columns.some((column) => column.id === 'number' || column.id === 'kind');
-    const written = named ? columns : [...columns, { id: 'kind', label: t.tickets.kind }];
+    // An import needs a number or kind column to identify the kind of a CSV row. A workbook names it on the sheet.
+    const identifiesKind = format !== 'csv' || columns.some((column) => column.id === 'number' || column.id === 'kind');
+    const written = identifiesKind ? columns : [...columns, { id: 'kind', label: t.tickets.kind }];
     const readers = known.map((kind) => readerOf(t, language, kind.detail, kind.one[language]));
     const address = api.exportUrl({
       ...request,

@@ -5,20 +5,20 @@ import type { FacetCount } from '@/bridge/api.gen';
 import { useText } from '@/state/language';
 import classes from './records.module.css';
 
-const searchFrom = 9;
+const minFacetsForSearch = 9;
 
 interface FacetFilterProps {
   label: string;
   facets: readonly FacetCount[];
-  /** its choices are words of the configuration, and no names that people gave */
+  /** the labels come from the configuration and are translated, unlike names that users entered */
   worded: boolean;
   chosen: readonly string[];
   onChange: (keys: string[]) => void;
-  /** opens by itself, when the filter was just added */
+  /** opens the popover initially, for a filter that was just added */
   open?: boolean;
 }
 
-/** One filter: its choices with how many records have each, several at once. */
+/** A multi-select filter that shows the record count of each value. */
 export function FacetFilter({ label, facets, worded, chosen, onChange, open = false }: FacetFilterProps) {
   const t = useText();
   const [typed, setTyped] = useState('');
@@ -41,7 +41,7 @@ export function FacetFilter({ label, facets, worded, chosen, onChange, open = fa
         </Button>
       </Popover.Target>
       <Popover.Dropdown p={8} w={260}>
-        {all.length >= searchFrom && (
+        {all.length >= minFacetsForSearch && (
           <TextInput
             aria-label={`${t.common.search} ${label}`}
             placeholder={t.common.search}

@@ -12,12 +12,12 @@ import { FigureFilter } from './NumberRangeFilter';
 import { RefFilter } from './RefFilter';
 import classes from './records.module.css';
 
-/** Filters that are always there, where the records have them. */
-const usual: readonly string[] = ['status', 'stage', 'priority', 'roles', 'team', 'assignee', 'owner'];
-/** What the standing views filter by. */
-const viewed: readonly string[] = ['phase', 'mark'];
-/** Filters whose choices are words of the configuration, and no names that people gave; so are those of all choices. */
-const worded: readonly string[] = ['status', 'stage', 'priority', 'kind', 'category'];
+/** The filters that are always shown if the kind has them. */
+const defaultFilters: readonly string[] = ['status', 'stage', 'priority', 'roles', 'team', 'assignee', 'owner'];
+/** The facets that the built-in views use, which are not offered as filters. */
+const viewFacets: readonly string[] = ['phase', 'mark'];
+/** Filters whose labels come from the configuration and are translated, like those of every choice field. */
+const translatedFilters: readonly string[] = ['status', 'stage', 'priority', 'kind', 'category'];
 
 export function filterName(t: Catalogue, kind: KindDetail | undefined, field: string): string {
   const dates: Record<string, string> = {
@@ -31,34 +31,34 @@ export function filterName(t: Catalogue, kind: KindDetail | undefined, field: st
   return fieldLabel(t, field, kind?.fields.find((one) => one.name === field)?.label ?? field);
 }
 
-/** The field that says how far a record of a kind is. */
+/** Returns the name of a kind's workflow state field. */
 const stateField = (kind: KindDetail | undefined): string | undefined =>
   kind?.fields.find((field) => field.rule === 'state')?.name;
 
 interface FilterBarProps {
   query: RecordQuery;
-  /** by field what can be chosen */
+  /** the available values of each field */
   facets: Record<string, FacetCount[]>;
   kind: KindDetail | undefined;
   onChange: (query: RecordQuery) => void;
   searchBox: RefObject<HTMLInputElement | null>;
   /** whether the list has records of several kinds */
   mixed: boolean;
-  /** its states stand side by side to be chosen at once */
+  /** shows a segmented control for the states */
   byState: boolean;
-  /** the filters that are always there, in place of the usual ones */
+  /** the filters that are always shown, replacing the defaults */
   standing?: readonly string[] | undefined;
 }
 
-/** Text and facets that narrow the list; drawn again only when they change. */
+/** The search box and filters above a list. Memoised so that it only renders when they change. */
 export const FilterBar = memo(function FilterBar(props: FilterBarProps) {
-  const { query, facets, kind, onChange, searchBox, mixed, byState, standing = usual } = props;
+  const { query, facets, kind, onChange, searchBox, mixed, byState, standing = defaultFilters } = props;
   const t = useText();
   const [added, setAdded] = useState<string | null>(null);
   const dates = kind?.dates ?? [];
-  const figures = kind?.figures ?? [];
-  // Of these there are too many to list and count, such as callers.
-  const referring = (kind?.fields ?? []).filter(
+  const numberFields = kind?.figures ?? [];
+  // Reference fields with too many values for facets, such as the requester.
+  const refFields = (kind?.fields ?? []).filter(
     (one) =>
       one.type === 'ref' &&
       one.target !== undefined &&
@@ -66,10 +66,10 @@ export const FilterBar = memo(function FilterBar(props: FilterBarProps) {
       facets[one.name] === undefined,
   );
   const offered = [
-    ...referring.map((one) => one.name),
-    ...Object.keys(facets).filter((field) => !viewed.includes(field) && (mixed || field !== 'kind')),
+    ...refFields.map((one) => one.name),
+    ...Object.keys(facets).filter((field) => !viewFacets.includes(field) && (mixed || field !== 'kind')),
     ...dates,
-    ...figures,
+    ...numberFields,
   ];
   const state = byState ? stateField(kind) : undefined;
   const oneState = state !== undefined && (query.filters[state]?.length ?? 0) < 2;
@@ -103,7 +103,7 @@ export const FilterBar = memo(function FilterBar(props: FilterBarProps) {
         />
       )}
       {shown.map((field) => {
-        const refers = referring.find((one) => one.name === field);
+        const refers = refFields.find((one) => one.name === field);
         if (refers !== undefined)
           return (
             <RefFilter
@@ -117,7 +117,7 @@ export const FilterBar = memo(function FilterBar(props: FilterBarProps) {
               open={field === added}
             />
           );
-        if (figures.includes(field))
+        if (numberFields.includes(field))
           return (
             <FigureFilter
               key={field}
@@ -143,7 +143,9 @@ export const FilterBar = memo(function FilterBar(props: FilterBarProps) {
           <FacetFilter
             key={field}
             label={filterName(t, kind, field)}
-            worded={worded.includes(field) || kind?.fields.find((one) => one.name === field)?.type === 'choice'}
+            worded={
+              translatedFilters.includes(field) || kind?.fields.find((one) => one.name === field)?.type === 'choice'
+            }
             facets={facets[field] ?? []}
             chosen={query.filters[field] ?? []}
             onChange={(keys) => {
@@ -207,13 +209,13 @@ function TextFilter({
   box: RefObject<HTMLInputElement | null>;
 }) {
   const t = useText();
-  // Only while somebody types it is ahead of what the list is filtered by.
+  // While the user types, the text runs ahead of the debounced filter.
   const [typed, setTyped] = useState<string | null>(null);
   const shown = typed ?? value;
-  const tell = useDebouncedCallback(onChange, typingMs);
+  const notifyChange = useDebouncedCallback(onChange, typingMs);
   const type = (text: string) => {
     setTyped(text);
-    tell(text.trim());
+    notifyChange(text.trim());
   };
   return (
     <TextInput

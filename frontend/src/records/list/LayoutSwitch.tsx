@@ -5,7 +5,9 @@ import type { RecordQuery } from '@/lib/recordQuery';
 import { useText } from '@/state/language';
 import { filterName } from './FilterBar';
 
-/** The fields whose values can be the columns of a board, and the groups of a list: its state first, then all others that have one value of few. */
+/**
+ * Returns the fields that can define board columns or list groups: the state first, then other single-valued choice and reference fields.
+ */
 export function columnFields(kind: KindDetail | undefined): string[] {
   const fields = (kind?.fields ?? []).filter(
     (field) =>
@@ -18,21 +20,21 @@ export function columnFields(kind: KindDetail | undefined): string[] {
 }
 
 const icons = { list: IconList, cards: IconLayoutGrid, board: IconLayoutKanban, calendar: IconCalendar } as const;
-type Shape = keyof typeof icons;
+type Layout = keyof typeof icons;
 
-interface ShapesProps {
+interface LayoutSwitchProps {
   kind: KindDetail | undefined;
-  /** whether its records can be drawn as cards */
+  /** whether the kind has a card layout */
   cards: boolean;
   query: RecordQuery;
   onQuery: (query: RecordQuery) => void;
 }
 
-/** Whether records are drawn as a list, on a board or in a calendar, and by which field. */
-export function Shapes({ kind, cards, query, onQuery }: ShapesProps) {
+/** A menu for choosing the list, card, board or calendar layout and the field to group by. */
+export function Shapes({ kind, cards, query, onQuery }: LayoutSwitchProps) {
   const t = useText();
-  const now: Shape = query.as ?? 'list';
-  const Picture = icons[now];
+  const current: Layout = query.as ?? 'list';
+  const LayoutIcon = icons[current];
   const fields = columnFields(kind);
   const dates = kind?.dates ?? [];
   const { as: _as, by: _by, group: _group, ...plain } = query;
@@ -55,18 +57,18 @@ export function Shapes({ kind, cards, query, onQuery }: ShapesProps) {
         <Button
           variant="subtle"
           color="gray"
-          leftSection={<Picture size={16} stroke={1.5} aria-hidden />}
-          aria-label={`${t.records.shownAs}: ${t.records[now]}`}
+          leftSection={<LayoutIcon size={16} stroke={1.5} aria-hidden />}
+          aria-label={`${t.records.shownAs}: ${t.records[current]}`}
         >
-          {t.records[now]}
+          {t.records[current]}
         </Button>
       </Menu.Target>
       <Menu.Dropdown mah="70vh" style={{ overflow: 'auto' }}>
-        {item(t.records.list, now === 'list' && query.group === undefined, plain)}
-        {cards && item(t.records.cards, now === 'cards', { ...plain, as: 'cards' })}
+        {item(t.records.list, current === 'list' && query.group === undefined, plain)}
+        {cards && item(t.records.cards, current === 'cards', { ...plain, as: 'cards' })}
         {fields.length > 0 && <Menu.Label>{`${t.records.board}: ${t.records.columnsBy}`}</Menu.Label>}
         {fields.map((field) =>
-          item(filterName(t, kind, field), now === 'board' && (query.by ?? fields[0]) === field, {
+          item(filterName(t, kind, field), current === 'board' && (query.by ?? fields[0]) === field, {
             ...plain,
             as: 'board',
             by: field,
@@ -74,7 +76,7 @@ export function Shapes({ kind, cards, query, onQuery }: ShapesProps) {
         )}
         {dates.length > 0 && <Menu.Label>{`${t.records.calendar}: ${t.records.daysBy}`}</Menu.Label>}
         {dates.map((date) =>
-          item(filterName(t, kind, date), now === 'calendar' && (query.by ?? dates[0]) === date, {
+          item(filterName(t, kind, date), current === 'calendar' && (query.by ?? dates[0]) === date, {
             ...plain,
             as: 'calendar',
             by: date,
@@ -82,7 +84,7 @@ export function Shapes({ kind, cards, query, onQuery }: ShapesProps) {
         )}
         {fields.length > 0 && <Menu.Label>{`${t.records.list}: ${t.records.groupBy}`}</Menu.Label>}
         {fields.map((field) =>
-          item(filterName(t, kind, field), now === 'list' && query.group === field, { ...plain, group: field }),
+          item(filterName(t, kind, field), current === 'list' && query.group === field, { ...plain, group: field }),
         )}
       </Menu.Dropdown>
     </Menu>

@@ -8,7 +8,7 @@ import type { ShownRecords } from './RecordsFrame';
 
 type NoRecordsProps = Pick<ShownRecords, 'listing' | 'query' | 'onQuery' | 'create' | 'words'>;
 
-/** In place of records where there are none: why, and a way on. */
+/** The empty state of a list, with an explanation and a suggested action. */
 export function NoRecords({ listing: { kinds }, query, onQuery, create, words }: NoRecordsProps) {
   const t = useText();
   const any =

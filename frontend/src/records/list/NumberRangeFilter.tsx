@@ -5,37 +5,37 @@ import type { Catalogue } from '@/lib/i18n';
 import { moneyScale, parseAmount } from '@/lib/money';
 import { useLanguage, useText } from '@/state/language';
 
-/** As the program takes it: that there is no number. */
-const noFigure = '-';
+/** The API's filter value for records without a number. */
+const noValue = '-';
 
-/** A span of numbers in words. */
+/** Formats a number range for display. */
 export function figureWords(t: Catalogue, language: string, span: string): string {
-  if (span === noFigure) return t.records.noFigure;
-  const read = (figure: string) => Number(figure).toLocaleString(language);
+  if (span === noValue) return t.records.noFigure;
+  const format = (figure: string) => Number(figure).toLocaleString(language);
   const [from = '', to = from] = span.split('..');
-  if (from === to) return read(from);
-  if (from === '') return t.records.date.until(read(to));
-  return to === '' ? t.records.date.since(read(from)) : `${read(from)} – ${read(to)}`;
+  if (from === to) return format(from);
+  if (from === '') return t.records.date.until(format(to));
+  return to === '' ? t.records.date.since(format(from)) : `${format(from)} – ${format(to)}`;
 }
 
-/** What somebody typed as the program reads it; null where it is no number. */
+/** Converts localised input to the API's number format. Returns null if it is not a number. */
 export function figureTyped(text: string, language: string): string | null {
   const hundredths = parseAmount(text, language);
   if (hundredths === null) return text.trim() === '' ? '' : null;
   return String(hundredths / moneyScale);
 }
 
-interface FigureFilterProps {
+interface NumberRangeFilterProps {
   label: string;
-  /** as the program takes it; empty where there is no filter */
+  /** the range in the API's filter syntax, or empty for no filter */
   span: string;
   onChange: (span: string) => void;
-  /** opens by itself, when the filter was just added */
+  /** opens the popover initially, for a filter that was just added */
   open?: boolean;
 }
 
-/** Keeps what lies between two numbers or amounts. */
-export function FigureFilter({ label, span, onChange, open = false }: FigureFilterProps) {
+/** Filters a list by a range of numbers or amounts. */
+export function FigureFilter({ label, span, onChange, open = false }: NumberRangeFilterProps) {
   const t = useText();
   const language = useLanguage();
   return (
@@ -57,18 +57,18 @@ export function FigureFilter({ label, span, onChange, open = false }: FigureFilt
   );
 }
 
-function Bounds({ label, span, onChange }: Omit<FigureFilterProps, 'open'>) {
+function Bounds({ label, span, onChange }: Omit<NumberRangeFilterProps, 'open'>) {
   const t = useText();
   const language = useLanguage();
   const shown = (bound: string) => (bound === '' ? '' : Number(bound).toLocaleString(language));
-  const [first = '', last = first] = span === noFigure ? [] : span.split('..');
+  const [first = '', last = first] = span === noValue ? [] : span.split('..');
   const [typed, setTyped] = useState([shown(first), shown(last)] as const);
   const type = (from: string, to: string) => {
     setTyped([from, to]);
     const [least, most] = [figureTyped(from, language), figureTyped(to, language)];
     if (least !== null && most !== null) onChange(least === '' && most === '' ? '' : `${least}..${most}`);
   };
-  const wrong = (text: string) => (figureTyped(text, language) === null ? t.records.noNumber : undefined);
+  const errorFor = (text: string) => (figureTyped(text, language) === null ? t.records.noNumber : undefined);
   return (
     <Stack gap={6} role="group" aria-label={label}>
       <Group gap={8} wrap="nowrap" align="start">
@@ -78,7 +78,7 @@ function Bounds({ label, span, onChange }: Omit<FigureFilterProps, 'open'>) {
           inputMode="decimal"
           label={t.records.date.from}
           value={typed[0]}
-          error={wrong(typed[0])}
+          error={errorFor(typed[0])}
           onChange={(e) => {
             type(e.currentTarget.value, typed[1]);
           }}
@@ -89,21 +89,21 @@ function Bounds({ label, span, onChange }: Omit<FigureFilterProps, 'open'>) {
           inputMode="decimal"
           label={t.records.date.to}
           value={typed[1]}
-          error={wrong(typed[1])}
+          error={errorFor(typed[1])}
           onChange={(e) => {
             type(typed[0], e.currentTarget.value);
           }}
         />
       </Group>
       <Button
-        variant={span === noFigure ? 'light' : 'subtle'}
+        variant={span === noValue ? 'light' : 'subtle'}
         color="gray"
         size="compact-sm"
         justify="start"
-        aria-pressed={span === noFigure}
+        aria-pressed={span === noValue}
         onClick={() => {
           setTyped(['', '']);
-          onChange(noFigure);
+          onChange(noValue);
         }}
       >
         {t.records.noFigure}

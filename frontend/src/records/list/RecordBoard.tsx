@@ -23,17 +23,17 @@ type Column = Board['columns'][number];
 
 const firstCards = 20;
 const moreCards = 50;
-/** how near to its end a column is when the next cards are read */
-const aheadPoints = 400;
+/** The distance in pixels from the end of a column at which more cards are loaded. */
+const loadAheadPx = 400;
 
-/** A card that somebody has taken up, to put it down in another column. */
-interface Held {
+/** A card that is being moved to another column. */
+interface DraggedCard {
   row: Row;
-  /** where it may go is known once this is here */
+  /** null until loaded; it determines which columns the card can move to */
   record: RecordDetail | null;
 }
 
-/** Records in columns by one of their fields; a card is moved by mouse or keys. */
+/** A Kanban board with one column for each value of a field. Cards are moved by mouse or keyboard. */
 export function RecordBoard(props: ShownRecords) {
   const { listing, kind, words, query, title } = props;
   const t = useText();
@@ -43,7 +43,7 @@ export function RecordBoard(props: ShownRecords) {
   const board = useQuery(queries.board(listing.kinds, { ...request, by, limit: firstCards }));
   const head = useQuery(queries.recordPage(listing.kinds, { ...request, fields: ['-'] }, 0, 1));
   const moves = useMoves(by);
-  const [held, setHeld] = useState<Held | null>(null);
+  const [held, setHeld] = useState<DraggedCard | null>(null);
   const [focused, setFocused] = useState<string | null>(null);
   const frame = useRef<HTMLDivElement>(null);
   const columns = board.data?.columns ?? [];
@@ -60,7 +60,7 @@ export function RecordBoard(props: ShownRecords) {
     setFocused(row.id);
     if (record !== null) await moves.put(record, column);
   };
-  /** Puts a card into the next column to one side that it may go to. */
+  /** Moves a card to the nearest allowed column on the given side. */
   const shift = async (row: Row, from: number, side: 1 | -1) => {
     const record = await readMoved(row.id);
     if (record === null) return;
@@ -122,7 +122,7 @@ export function RecordBoard(props: ShownRecords) {
           <ErrorState error={board.error} retry={() => void board.refetch()} />
         ))}
       {head.data?.total === 0 && <NoRecords {...props} />}
-      {/* Keys come from the cards, which are links. */}
+      {/* Key events bubble up from the cards, which are links. */}
       {/* eslint-disable-next-line jsx-a11y/no-static-element-interactions */}
       <div
         ref={frame}
@@ -164,9 +164,9 @@ interface ColumnProps {
   query: RecordQuery;
   kinds: readonly string[];
   label: string;
-  /** where the board finds the record of a card */
+  /** the map in which the board looks up a card's record */
   rows: RefObject<Map<string, Row>>;
-  /** for the card that is held */
+  /** whether the dragged card may move to this column */
   way: Way | null;
   home: boolean;
   held: string | undefined;
@@ -175,7 +175,7 @@ interface ColumnProps {
   drop: () => void;
 }
 
-/** One value with its cards: the first ones at once, more as it is scrolled. */
+/** One board column. It loads more cards as it is scrolled. */
 function BoardColumn({ column, by, query, kinds, label, rows, way, home, held, take, letGo, drop }: ColumnProps) {
   const t = useText();
   const language = useLanguage();
@@ -204,15 +204,15 @@ function BoardColumn({ column, by, query, kinds, label, rows, way, home, held, t
     if (where === 'here') open(row);
     else if (where === 'tab') openTab(pathOf(row));
   };
-  const standing = held === undefined || home ? undefined : way === null ? undefined : way.allowed ? 'open' : 'shut';
+  const dropState = held === undefined || home ? undefined : way === null ? undefined : way.allowed ? 'open' : 'shut';
   return (
-    // Cards are dropped here; keys move them too.
+    // This is a drop target; cards can also be moved with the keyboard.
     // eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
     <section
       className={classes.column}
       aria-label={label}
       data-column={column.key}
-      data-way={standing}
+      data-way={dropState}
       onDragOver={(event) => {
         if (held === undefined || home) return;
         event.preventDefault();
@@ -231,13 +231,13 @@ function BoardColumn({ column, by, query, kinds, label, rows, way, home, held, t
         )}
         <span className="muted num">{column.count.toLocaleString(language)}</span>
       </header>
-      {standing === 'shut' && way?.allowed === false && <p className={classes.why}>{way.why}</p>}
+      {dropState === 'shut' && way?.allowed === false && <p className={classes.why}>{way.why}</p>}
       <ul
         className={classes.cards}
         onScroll={(event) => {
           const { scrollTop, clientHeight, scrollHeight } = event.currentTarget;
           const waits = more.some((page) => page.isPending);
-          if (!waits && cards.size < column.count && scrollTop + clientHeight > scrollHeight - aheadPoints)
+          if (!waits && cards.size < column.count && scrollTop + clientHeight > scrollHeight - loadAheadPx)
             setPages(pages + 1);
         }}
       >
@@ -270,7 +270,7 @@ function BoardColumn({ column, by, query, kinds, label, rows, way, home, held, t
 
 interface CardFaceProps {
   row: Row;
-  /** somebody works on records of the kind, so that it is worth saying when nobody does */
+  /** records of this kind have assignees, so an unassigned one is labelled */
   staffed: boolean;
 }
 

@@ -24,11 +24,11 @@ import { RecordsFrame, type ShownRecords } from './RecordsFrame';
 
 type Entry = Calendar['days'][number]['records'][number];
 
-const inMonth = 3;
-const inWeek = 30;
+const maxPerDayInMonth = 3;
+const maxPerDayInWeek = 30;
 const steps: Record<string, number> = { ArrowLeft: -1, ArrowRight: 1, ArrowUp: -7, ArrowDown: 7 };
 
-/** Records on the days of one of their dates, by month or week. */
+/** A month or week calendar that places records by one of their date fields. */
 export function RecordCalendar(props: ShownRecords) {
   const { listing, kind, query, onQuery } = props;
   const t = useText();
@@ -47,7 +47,7 @@ export function RecordCalendar(props: ShownRecords) {
   const at = query.at !== undefined && isDay(query.at) ? query.at : today;
   const { first, count } = shownDays(at, span);
   const { group: _group, ...request } = recordRequest(query);
-  const limit = span === 'month' ? inMonth : inWeek;
+  const limit = span === 'month' ? maxPerDayInMonth : maxPerDayInWeek;
   const calendar = useQuery(queries.calendar(listing.kinds, { ...request, by, from: first, days: count, limit }));
   const head = useQuery(queries.recordPage(listing.kinds, { ...request, fields: ['-'] }, 0, 1));
   const days = calendar.data?.days ?? [];
@@ -67,7 +67,7 @@ export function RecordCalendar(props: ShownRecords) {
     const { as: _as, by: _by, at: _at, span: _span, ...plain } = query;
     onQuery({ ...withFilter(plain, by, [day]), sort: by });
   };
-  const put = (entry: Entry, day: string) => {
+  const moveToDay = (entry: Entry, day: string) => {
     if (!movable) {
       toast({ tone: 'idle', sentence: t.records.calendarFixed });
       return;
@@ -101,7 +101,7 @@ export function RecordCalendar(props: ShownRecords) {
     event.preventDefault();
     event.stopPropagation();
     if (event.shiftKey) {
-      put(entry, plusDays(days[x]?.day ?? today, step));
+      moveToDay(entry, plusDays(days[x]?.day ?? today, step));
       return;
     }
     const beside = Math.abs(step) === 7 ? records[y + Math.sign(step)] : undefined;
@@ -187,11 +187,11 @@ export function RecordCalendar(props: ShownRecords) {
           <span key={day}>{dayWords(day, language, { weekday: 'short' })}</span>
         ))}
       </div>
-      {/* Keys come from the entries, which are links. */}
+      {/* Key events bubble up from the entries, which are links. */}
       {/* eslint-disable-next-line jsx-a11y/no-static-element-interactions */}
       <div ref={grid} className={classes.grid} data-span={span} aria-describedby="calendar-hint" onKeyDown={onKeyDown}>
         {days.map(({ day, count: all, records }) => (
-          // Records are dropped here; keys move them too.
+          // This is a drop target; entries can also be moved with the keyboard.
           // eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
           <section
             key={day}
@@ -205,7 +205,7 @@ export function RecordCalendar(props: ShownRecords) {
             }}
             onDrop={(event) => {
               event.preventDefault();
-              if (dragged.current !== null) put(dragged.current, day);
+              if (dragged.current !== null) moveToDay(dragged.current, day);
               dragged.current = null;
             }}
           >

@@ -17,10 +17,10 @@ import { RecordsFrame, type ShownRecords } from './RecordsFrame';
 import { SaveTable } from './ExportButton';
 import { useColumns } from './useColumns';
 
-/** how near to the end somebody is when the next cards are read */
-const aheadPoints = 600;
+/** The distance in pixels from the end at which more cards are loaded. */
+const loadAheadPx = 600;
 
-/** Records as cards, such as what people can ask for; arrow keys move between them. */
+/** Shows records, such as catalogue items, as a grid of cards with arrow key navigation. */
 export function RecordCards({ card: Card, ...props }: ShownRecords & { card: ComponentType<RowProps> }) {
   const { title, listing, query } = props;
   const navigate = useNavigate();
@@ -81,7 +81,7 @@ export function RecordCards({ card: Card, ...props }: ShownRecords & { card: Com
         ))}
       {total === 0 && <NoRecords {...props} />}
       {rows.length > 0 && (
-        // Keys come from the cards, which are links.
+        // Key events bubble up from the cards, which are links.
         // eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
         <ul
           ref={list}
@@ -90,7 +90,7 @@ export function RecordCards({ card: Card, ...props }: ShownRecords & { card: Com
           onKeyDown={onKeyDown}
           onScroll={({ currentTarget: { scrollTop, clientHeight, scrollHeight } }) => {
             const waits = more.some((page) => page.isPending);
-            if (!waits && rows.length < (total ?? 0) && scrollTop + clientHeight > scrollHeight - aheadPoints)
+            if (!waits && rows.length < (total ?? 0) && scrollTop + clientHeight > scrollHeight - loadAheadPx)
               setPages(pages + 1);
           }}
         >

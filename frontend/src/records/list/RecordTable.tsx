@@ -26,10 +26,10 @@ import { SaveTable } from './ExportButton';
 import { useColumns } from './useColumns';
 import { useListPlace } from './useListState';
 
-const headRow = 31;
+const headerHeight = 31;
 
-/** The tickets around a row that are here already, without a gap. */
-function nearIn(rowAt: (index: number) => Row | undefined, index: number): Pick<Neighbours, 'ids' | 'first'> {
+/** Returns the contiguous run of loaded records around a row. */
+function loadedNeighbours(rowAt: (index: number) => Row | undefined, index: number): Pick<Neighbours, 'ids' | 'first'> {
   let first = index;
   while (rowAt(first - 1) !== undefined) first -= 1;
   const ids: string[] = [];
@@ -37,7 +37,7 @@ function nearIn(rowAt: (index: number) => Row | undefined, index: number): Pick<
   return { ids, first };
 }
 
-/** Records in rows: sorted, chosen, and moved through by keyboard. */
+/** A virtualised table of records with sorting, selection and keyboard navigation. */
 export function RecordTable(props: ShownRecords) {
   const { title, listing, kind, words, start, query, onQuery } = props;
   const t = useText();
@@ -51,7 +51,7 @@ export function RecordTable(props: ShownRecords) {
   const searchBox = useRef<HTMLInputElement>(null);
   const [shown, setShown] = useState(() => shownFrom(positionIn(list).scroll, size));
   const [dialog, setDialog] = useState<BulkDialog>(null);
-  const [wholeOf, setWholeOf] = useState('');
+  const [fullySelectedList, setFullySelectedList] = useState('');
   const { columns, seen, ids, fields, choose } = useColumns(props);
   const request = recordRequest(query);
   const { sort: _sort, group: _group, ...chosenBy } = request;
@@ -64,13 +64,13 @@ export function RecordTable(props: ShownRecords) {
   );
   const total = pages.total ?? 0;
   const place = useListPlace(list, rowAt);
-  const rows = useRows({ scroller, count: total, size, head: headRow, shown, setShown });
-  const there = total > 0;
+  const rows = useRows({ scroller, count: total, size, head: headerHeight, shown, setShown });
+  const hasRows = total > 0;
   useEffect(() => {
     scroller.current?.scrollTo({ top: positionIn(list).scroll });
-    // Whoever types or chooses a filter goes on with it.
+    // Do not take the focus from a user who is typing or choosing a filter.
     if (document.activeElement === document.body) scroller.current?.focus({ preventScroll: true });
-  }, [list, there]);
+  }, [list, hasRows]);
 
   const cursor = Math.max(0, Math.min(place.cursor, total - 1));
   const active = rowAt(cursor);
@@ -83,15 +83,15 @@ export function RecordTable(props: ShownRecords) {
   const open = (row: RecordRow | undefined, index: number, focus?: string) => {
     if (row === undefined) return;
     place.point(index);
-    rememberNeighbours({ ...nearIn(rowAt, index), total, request, kinds });
+    rememberNeighbours({ ...loadedNeighbours(rowAt, index), total, request, kinds });
     void navigate({ to: pathOf(row), search: focus === undefined ? {} : { focus } });
   };
-  const all = place.selected.size > 0 && wholeOf === list;
+  const all = place.selected.size > 0 && fullySelectedList === list;
   const clear = () => {
-    setWholeOf('');
+    setFullySelectedList('');
     place.clear();
   };
-  const whose = ['assignee', 'owner'].find((field) => pages.facets[field] !== undefined);
+  const assigneeField = ['assignee', 'owner'].find((field) => pages.facets[field] !== undefined);
   const chosen = place.selected.size > 0 ? [...place.selected] : active === undefined ? [] : [active.id];
   const group = 'list';
   useShortcuts([
@@ -140,7 +140,7 @@ export function RecordTable(props: ShownRecords) {
       label: t.shortcuts.assign,
       group,
       run: () => {
-        if (chosen.length > 0 && whose !== undefined) setDialog('assign');
+        if (chosen.length > 0 && assigneeField !== undefined) setDialog('assign');
       },
     },
     {
@@ -192,7 +192,7 @@ export function RecordTable(props: ShownRecords) {
       searchBox={searchBox}
       actions={
         <>
-          {there && <SaveTable title={title} kinds={kinds} request={request} columns={seen} />}
+          {hasRows && <SaveTable title={title} kinds={kinds} request={request} columns={seen} />}
           <ColumnChooser columns={columns} seen={seen} onChange={choose} />
         </>
       }
@@ -201,7 +201,7 @@ export function RecordTable(props: ShownRecords) {
         ids={chosen}
         all={all}
         selectAll={() => {
-          setWholeOf(list);
+          setFullySelectedList(list);
         }}
         whole={{ list: { ...chosenBy, kind: kinds } }}
         total={total}
@@ -210,7 +210,7 @@ export function RecordTable(props: ShownRecords) {
         setDialog={setDialog}
         clear={clear}
         bar={place.selected.size > 0}
-        whose={whose}
+        whose={assigneeField}
         tagged={pages.facets['tags'] !== undefined}
         words={words}
       />
@@ -220,8 +220,8 @@ export function RecordTable(props: ShownRecords) {
       {pages.total === undefined &&
         (pages.error === null ? <LoadingLines count={10} /> : <ErrorState error={pages.error} retry={pages.refetch} />)}
       {pages.total === 0 && <NoRecords {...props} />}
-      {there && (
-        // A grid takes the focus and the arrow keys for its rows, as the ARIA practices describe it.
+      {hasRows && (
+        // The grid takes the focus and handles the arrow keys for its rows, following the ARIA grid pattern.
 
         <div
           ref={scroller}
@@ -251,11 +251,11 @@ export function RecordTable(props: ShownRecords) {
             selected={place.selected}
             all={all}
             onSelect={(row, index, range) => {
-              setWholeOf('');
+              setFullySelectedList('');
               place.select(row, index, range);
             }}
             onSelectAll={(some) => {
-              setWholeOf('');
+              setFullySelectedList('');
               place.selectAll(some);
             }}
             onOpen={open}
@@ -266,7 +266,7 @@ export function RecordTable(props: ShownRecords) {
   );
 }
 
-/** Says of each row which group it stands in, and at the first one how many there are. */
+/** Builds the column that shows each row's group, with the group's size in its first row. */
 function groupColumn(t: Catalogue, language: Language, label: string, groups: readonly FacetCount[]): RecordColumn {
   const firsts = new Map<number, FacetCount>();
   let before = 0;

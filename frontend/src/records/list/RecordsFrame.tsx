@@ -13,30 +13,30 @@ import classes from './records.module.css';
 import { Shapes } from './LayoutSwitch';
 import { Views } from './Views';
 
-/** What is shown, whichever way it is drawn. */
+/** The props that all list layouts share. */
 export interface ShownRecords {
   title: string;
   listing: Listing;
-  /** what the list opens with */
+  /** the list's initial view */
   start: Start;
-  /** all that the program says of the kind; undefined until it is known */
+  /** the server's definition of the kind; undefined while loading */
   kind: KindDetail | undefined;
   words: ListWords;
   query: RecordQuery;
   onQuery: (query: RecordQuery) => void;
-  /** goes to a saved view */
+  /** switches to a saved view */
   onView: (query: RecordQuery) => void;
   create?: () => void;
   views: readonly SavedView[];
   view: SavedView | undefined;
-  /** fields that the query names and that do not exist any more */
+  /** fields in the query that no longer exist */
   gone: readonly string[];
 }
 
 interface FrameProps extends ShownRecords {
   total: number | undefined;
   facets: Record<string, FacetCount[]>;
-  /** filters that mean nothing any more */
+  /** filters that the server ignored because they are no longer valid */
   leftOut: readonly string[];
   columns?: readonly string[];
   actions?: ReactNode;
@@ -44,7 +44,7 @@ interface FrameProps extends ShownRecords {
   children: ReactNode;
 }
 
-/** Head and filters above records. */
+/** The header and filter bar that all list layouts share. */
 export function RecordsFrame(props: FrameProps) {
   const { title, listing, kind, words, query, onQuery, create, total, facets, searchBox } = props;
   const t = useText();

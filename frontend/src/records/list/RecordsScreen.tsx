@@ -18,12 +18,12 @@ export interface RecordsScreenProps {
   listing: Listing;
   query: RecordQuery;
   onQuery: (query: RecordQuery) => void;
-  /** writes a new one; without it the list offers none */
+  /** opens the creation form; if omitted, the list has no create button */
   create?: () => void;
 }
 
-/** The saved view that a list opens with: one's own goes before the team's, and that before the site's. */
-function usualOf(views: readonly SavedView[]): SavedView | undefined {
+/** Returns the default saved view. A personal view takes precedence over a team view, and that over a site view. */
+function findDefaultView(views: readonly SavedView[]): SavedView | undefined {
   const usual = views.filter((view) => view.usual);
   return (
     usual.find((view) => view.for === 'person') ??
@@ -32,7 +32,7 @@ function usualOf(views: readonly SavedView[]): SavedView | undefined {
   );
 }
 
-/** A query without the fields that its kind does not have any more, and which these are. */
+/** Removes sort and grouping fields that the kind no longer has from a query, and returns their names. */
 export function withoutGone(
   query: RecordQuery,
   kind: KindDetail | undefined,
@@ -57,7 +57,7 @@ export function withoutGone(
   return { query: known, gone };
 }
 
-/** Every record of a kind that this device holds, as a list, on a board or in a calendar, as a saved view wants it or as somebody chose. */
+/** Lists the records of a kind on this device, in the layout that the saved view or the user selects. */
 export function RecordsScreen({ title, listing, query: asked, onQuery, ...others }: RecordsScreenProps) {
   const t = useText();
   const kind = useQuery(queries.kinds()).data?.find((one) => one.name === listing.kinds[0]);
@@ -72,7 +72,7 @@ export function RecordsScreen({ title, listing, query: asked, onQuery, ...others
     );
 
   const views = (saved ?? []).filter((view) => view.kinds.join() === listing.kinds.join());
-  const usual = usualOf(views);
+  const usual = findDefaultView(views);
   const view = asked.saved === undefined ? (plain ? usual : undefined) : views.find((one) => one.id === asked.saved);
   const wanted: RecordQuery =
     view === undefined || !plain
@@ -83,7 +83,7 @@ export function RecordsScreen({ title, listing, query: asked, onQuery, ...others
           ...(asked.span === undefined ? {} : { span: asked.span }),
         };
   const { query, gone } = withoutGone(wanted, kind, start);
-  // An address names a saved view alone where nothing in it was changed. Where all of it was cleared, the view is left.
+  // If a saved view is unmodified, the URL holds only its ID. Clearing everything leaves the view.
   const change = (next: RecordQuery) => {
     const of = views.find((one) => one.id === next.saved);
     if (of !== undefined && isSame(next, of.query)) onQuery({ ...untouched(next, start), saved: of.id });

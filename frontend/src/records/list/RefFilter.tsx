@@ -10,11 +10,11 @@ interface RefFilterProps {
   target: string;
   chosen: readonly string[];
   onChange: (ids: string[]) => void;
-  /** opens by itself, when the filter was just added */
+  /** opens the popover initially, for a filter that was just added */
   open?: boolean;
 }
 
-/** A filter for one record of many, such as a caller: found by name, not picked from a list. */
+/** A filter for a reference with many possible values, such as the requester, which is searched by name. */
 export function RefFilter({ label, target, chosen, onChange, open = false }: RefFilterProps) {
   const t = useText();
   const [opened, setOpened] = useState(open);

@@ -12,16 +12,16 @@ import classes from './records.module.css';
 
 interface RowsProps {
   drawn: DrawnRows;
-  /** the rows that the list begins with: its columns have room for what stands there */
+  /** the first rows of the list, which determine the column widths */
   first: readonly RecordRow[];
   rowAt: (index: number) => RecordRow | undefined;
-  /** those to be seen: the same list as long as they are the same */
+  /** the visible columns; the array must keep its identity while they are unchanged */
   columns: readonly RecordColumn[];
   sort: string;
   onSort: (column: string) => void;
   cursor: number;
   selected: ReadonlySet<string>;
-  /** every record of the list is meant, also those that are not here */
+  /** the whole list is selected, including rows that are not loaded */
   all: boolean;
   onSelect: (row: RecordRow, index: number, range: boolean) => void;
   onSelectAll: (rows: readonly RecordRow[]) => void;
@@ -30,7 +30,7 @@ interface RowsProps {
 
 export const rowId = (index: number): string => `row-${String(index)}`;
 
-/** The head and the visible rows of the list. */
+/** Renders the table's header and visible rows. */
 export function Rows(props: RowsProps) {
   const {
     drawn: { items, height },
@@ -41,11 +41,11 @@ export function Rows(props: RowsProps) {
     all,
   } = props;
   const t = useText();
-  const loaded = useLoaded(rowAt, items[0]?.index ?? 0, items.at(-1)?.index ?? -1);
+  const loaded = useLoadedRows(rowAt, items[0]?.index ?? 0, items.at(-1)?.index ?? -1);
   const { first, sort } = props;
   const { template, minWidth } = useMemo(() => gridOf(columns, first, sort), [columns, first, sort]);
   const allChosen = all || (loaded.length > 0 && loaded.every((row) => selected.has(row.id)));
-  const acts = useRef<RowActs>(props);
+  const acts = useRef<RowHandlers>(props);
   useEffect(() => {
     acts.current = props;
   });
@@ -72,7 +72,7 @@ export function Rows(props: RowsProps) {
         {items.map((item) => {
           const row = rowAt(item.index);
           const at = { ...item, template, minWidth };
-          if (row === undefined) return <WaitingRow key={item.index} {...at} />;
+          if (row === undefined) return <SkeletonRow key={item.index} {...at} />;
           return (
             <ListedRow
               key={item.index}
@@ -90,8 +90,8 @@ export function Rows(props: RowsProps) {
   );
 }
 
-/** The rows that are here already, the same list as long as they are the same. */
-function useLoaded(rowAt: RowsProps['rowAt'], first: number, last: number): RecordRow[] {
+/** Returns the loaded rows in a range, as a memoised array. */
+function useLoadedRows(rowAt: RowsProps['rowAt'], first: number, last: number): RecordRow[] {
   return useMemo(() => {
     const rows: RecordRow[] = [];
     for (let i = first; i <= last; i++) {
@@ -102,28 +102,28 @@ function useLoaded(rowAt: RowsProps['rowAt'], first: number, last: number): Reco
   }, [rowAt, first, last]);
 }
 
-type RowActs = Pick<RowsProps, 'onSelect' | 'onOpen'>;
+type RowHandlers = Pick<RowsProps, 'onSelect' | 'onOpen'>;
 
-/** A middle click opens a tab, so it must not begin to scroll; a range is chosen with Shift, and no text. */
-function keepPlace(event: MouseEvent): void {
+/** Stops a middle click from starting autoscroll and a Shift+click from selecting text. */
+function preventMouseDefaults(event: MouseEvent): void {
   if (event.button === 1 || event.shiftKey) event.preventDefault();
 }
 
-interface RowPlace extends PlacedRow {
+interface RowLayout extends PlacedRow {
   template: string;
   minWidth: number;
 }
 
-const placed = ({ template, minWidth, size, start }: RowPlace) => ({
+const rowStyle = ({ template, minWidth, size, start }: RowLayout) => ({
   gridTemplateColumns: template,
   minWidth,
   height: size,
   transform: `translateY(${String(start)}px)`,
 });
 
-function WaitingRow(place: RowPlace) {
+function SkeletonRow(place: RowLayout) {
   return (
-    <div className={classes.row} style={placed(place)} role="row" aria-rowindex={place.index + 2} aria-busy>
+    <div className={classes.row} style={rowStyle(place)} role="row" aria-rowindex={place.index + 2} aria-busy>
       <div role="gridcell" />
       <div role="gridcell" className={classes.cell}>
         <div className={classes.skeleton} />
@@ -132,16 +132,16 @@ function WaitingRow(place: RowPlace) {
   );
 }
 
-interface ListedRowProps extends RowPlace {
+interface TableRowProps extends RowLayout {
   row: RecordRow;
   columns: readonly RecordColumn[];
   cursor: boolean;
   selected: boolean;
-  /** what the list does now; kept in a ref so that moving the cursor draws two rows and not all */
-  acts: RefObject<RowActs>;
+  /** the current handlers, kept in a ref so that moving the cursor renders only two rows */
+  acts: RefObject<RowHandlers>;
 }
 
-const ListedRow = memo(function ListedRow(props: ListedRowProps) {
+const ListedRow = memo(function ListedRow(props: TableRowProps) {
   const { row: data, columns, index, cursor, selected, acts } = props;
   const t = useText();
   const pathOf = usePathOf();
@@ -155,12 +155,12 @@ const ListedRow = memo(function ListedRow(props: ListedRowProps) {
     else if (where === 'tab') openTab(pathOf(data));
   };
   return (
-    // Keys come to the grid, which names the active row.
+    // The grid handles the keyboard and identifies the active row.
     // eslint-disable-next-line jsx-a11y/click-events-have-key-events
     <div
       id={rowId(index)}
       className={classes.row}
-      style={placed(props)}
+      style={rowStyle(props)}
       role="row"
       tabIndex={-1}
       aria-rowindex={index + 2}
@@ -168,7 +168,7 @@ const ListedRow = memo(function ListedRow(props: ListedRowProps) {
       data-cursor={cursor}
       onClick={press}
       onAuxClick={press}
-      onMouseDown={keepPlace}
+      onMouseDown={preventMouseDefaults}
     >
       <div role="gridcell" className={classes.check}>
         <input

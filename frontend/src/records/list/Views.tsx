@@ -20,47 +20,47 @@ import { toast } from '@/state/toasts';
 import { Dialog } from '@/ui/Dialog';
 import { RefInput } from '@/records/fields/RefInput';
 
-/** What a view is called that every list has. */
+/** Returns the label of a built-in view. */
 function viewName(t: Catalogue, kind: KindDetail | undefined, view: StandingView): string {
-  // What has no states is never done.
+  // Records without states are never closed, so "open" means all.
   if (view === 'open' && kind?.states.length === 0) return t.tickets.all;
   const others: Partial<Record<StandingView, string>> = { team: t.tickets.myTeam, overdue: t.tickets.late };
   return others[view] ?? t.tickets[view];
 }
 
-/** The views that mean something for a kind: nobody is assigned to a place, and nothing about a person is overdue. */
-function standingOf(kind: KindDetail | undefined, start: Start): readonly StandingView[] {
+/** Returns the built-in views that apply to a kind. For example, a location has no assignee and a person is never overdue. */
+function applicableViews(kind: KindDetail | undefined, start: Start): readonly StandingView[] {
   if (kind === undefined) return standingViews;
-  const staged = kind.states.length > 0;
-  const staffed = ['assignee', 'owner'].some((field) => kind.filters.includes(field));
-  const means: Partial<Record<StandingView, boolean>> = {
-    open: staged || start.view === 'open',
-    all: staged || start.view === 'all',
-    mine: staffed,
-    unassigned: staffed,
+  const hasStates = kind.states.length > 0;
+  const hasAssignee = ['assignee', 'owner'].some((field) => kind.filters.includes(field));
+  const applies: Partial<Record<StandingView, boolean>> = {
+    open: hasStates || start.view === 'open',
+    all: hasStates || start.view === 'all',
+    mine: hasAssignee,
+    unassigned: hasAssignee,
     team: kind.filters.includes('team'),
     overdue: kind.dates?.includes('due') === true,
   };
-  return standingViews.filter((view) => means[view] !== false);
+  return standingViews.filter((view) => applies[view] !== false);
 }
 
 interface ViewsProps {
   kinds: readonly string[];
   kind: KindDetail | undefined;
-  /** what the list opens with */
+  /** the list's initial view */
   start: Start;
   query: RecordQuery;
   onQuery: (query: RecordQuery) => void;
-  /** goes to another view, and leaves what was changed in this one */
+  /** switches to another view and discards unsaved modifications */
   onView: (query: RecordQuery) => void;
   views: readonly SavedView[];
-  /** the saved view that is shown, changed or not */
+  /** the current saved view, whether modified or not */
   shown: SavedView | undefined;
-  /** the columns that are seen: a view keeps them */
+  /** the visible columns, which are saved with a view */
   columns: readonly string[];
 }
 
-/** The views of a list: those that it always has, and saved ones. What was changed in one can be saved. */
+/** The menu of built-in and saved views, with controls to save modifications. */
 export function Views({ kinds, kind, start, query, onQuery, onView, views, shown, columns }: ViewsProps) {
   const t = useText();
   const edits = useViewEdits();
@@ -101,7 +101,7 @@ export function Views({ kinds, kind, start, query, onQuery, onView, views, shown
           </Button>
         </Menu.Target>
         <Menu.Dropdown mah="70vh" style={{ overflow: 'auto' }}>
-          {standingOf(kind, start).map((view) => (
+          {applicableViews(kind, start).map((view) => (
             <Menu.Item
               key={view}
               onClick={() => {
@@ -182,15 +182,15 @@ export function Views({ kinds, kind, start, query, onQuery, onView, views, shown
       >
         <ViewForm
           view={dialog === 'edit' ? shown : undefined}
-          submit={async (said) => {
-            const view = { ...said, kinds, query: { ...query, columns } };
+          submit={async (settings) => {
+            const view = { ...settings, kinds, query: { ...query, columns } };
             const stored =
               dialog === 'edit' && shown !== undefined
                 ? (await edits.change(shown.id, { ...view, query: shown.query })) && shown.id
                 : await edits.create(view);
             if (stored === null || stored === false) return;
             setDialog(null);
-            toast({ tone: 'good', sentence: t.records.view.saved(said.title) });
+            toast({ tone: 'good', sentence: t.records.view.saved(settings.title) });
             if (dialog === 'new') onView({ ...untouched(query, start), saved: stored });
           }}
         />
@@ -199,23 +199,29 @@ export function Views({ kinds, kind, start, query, onQuery, onView, views, shown
   );
 }
 
-type Said = Pick<SavedView, 'title' | 'for' | 'team' | 'usual'>;
+type ViewSettings = Pick<SavedView, 'title' | 'for' | 'team' | 'usual'>;
 
-function ViewForm({ view, submit }: { view: SavedView | undefined; submit: (said: Said) => Promise<void> }) {
+function ViewForm({
+  view,
+  submit,
+}: {
+  view: SavedView | undefined;
+  submit: (settings: ViewSettings) => Promise<void>;
+}) {
   const t = useText();
   const mayShare = useMay('ticket.edit');
   const [title, setTitle] = useState(view?.title ?? '');
-  const [whom, setWhom] = useState<Audience>(view?.for ?? 'person');
+  const [audience, setAudience] = useState<Audience>(view?.for ?? 'person');
   const [team, setTeam] = useState<string | null>(view?.team ?? null);
   const [teamName, setTeamName] = useState(view?.teamName ?? '');
   const [usual, setUsual] = useState(view?.usual ?? false);
   const [busy, setBusy] = useState(false);
-  const whole = title.trim() !== '' && (whom !== 'team' || team !== null);
+  const isComplete = title.trim() !== '' && (audience !== 'team' || team !== null);
   const send = async (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
-    if (!whole || busy) return;
+    if (!isComplete || busy) return;
     setBusy(true);
-    await submit({ title: title.trim(), for: whom, team, usual });
+    await submit({ title: title.trim(), for: audience, team, usual });
     setBusy(false);
   };
   return (
@@ -232,9 +238,9 @@ function ViewForm({ view, submit }: { view: SavedView | undefined; submit: (said
         {mayShare && (
           <SegmentedControl
             aria-label={t.records.view.for}
-            value={whom}
+            value={audience}
             onChange={(value) => {
-              setWhom(value);
+              setAudience(value);
             }}
             data={[
               { value: 'person', label: t.records.view.person },
@@ -243,7 +249,7 @@ function ViewForm({ view, submit }: { view: SavedView | undefined; submit: (said
             ]}
           />
         )}
-        {whom === 'team' && (
+        {audience === 'team' && (
           <RefInput
             label={t.tickets.team}
             target="team"
@@ -263,7 +269,7 @@ function ViewForm({ view, submit }: { view: SavedView | undefined; submit: (said
           }}
         />
         <Group>
-          <Button type="submit" loading={busy} disabled={!whole}>
+          <Button type="submit" loading={busy} disabled={!isComplete}>
             {t.common.save}
           </Button>
         </Group>

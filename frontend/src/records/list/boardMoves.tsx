@@ -9,12 +9,12 @@ import { useText } from '@/state/language';
 import { toast, toastError } from '@/state/toasts';
 import { asksFirst, TransitionForm } from '@/records/workflow/TransitionForm';
 
-/** Whether a record may go to a column, and otherwise why not. */
+/** Whether a record may move to a column, and if not, why. */
 export type Way = { allowed: true; step?: Step } | { allowed: false; why: string };
 
-const nothing = '-';
+const emptyColumnKey = '-';
 
-/** Where a record may go on a board by a field: along the steps of its life cycle, or wherever the field may be changed. */
+/** Checks a move on the board. A state field must follow a workflow transition; any other field must be editable. */
 export function wayTo(t: Catalogue, record: RecordDetail, field: string, key: string): Way {
   const state = record.fields.find((one) => one.name === field);
   if (state === undefined) return { allowed: false, why: t.records.boardNoWay };
@@ -26,56 +26,56 @@ export function wayTo(t: Catalogue, record: RecordDetail, field: string, key: st
   return state.readOnly === true ? { allowed: false, why: t.records.calendarFixed } : { allowed: true };
 }
 
-interface AskedStep {
+interface PendingTransition {
   record: RecordDetail;
   from: string;
   step: Step;
 }
 
 export interface Moves {
-  /** Moves a record to a column: asks for what the step requires, and says why where there is no way. */
+  /** Moves a record to a column. It asks for the transition's required fields, or shows why the move is not allowed. */
   put: (record: RecordDetail, column: { key: string; label: string }) => Promise<void>;
-  /** the form of a step that asks for something */
+  /** the dialog for a transition that needs input */
   form: React.ReactNode;
 }
 
 export function useMoves(field: string): Moves {
   const t = useText();
   const client = useQueryClient();
-  const [asked, setAsked] = useState<AskedStep | null>(null);
+  const [pending, setPending] = useState<PendingTransition | null>(null);
   return {
     put: async (record, { key, label }) => {
-      const way = wayTo(t, record, field, key);
+      const check = wayTo(t, record, field, key);
       const state = record.fields.find((one) => one.name === field);
-      if (state === undefined || (state.value ?? nothing) === key) return;
-      if (!way.allowed) {
-        toast({ tone: 'bad', sentence: t.records.boardRefused(t.common.word(label), way.why) });
+      if (state === undefined || (state.value ?? emptyColumnKey) === key) return;
+      if (!check.allowed) {
+        toast({ tone: 'bad', sentence: t.records.boardRefused(t.common.word(label), check.why) });
         return;
       }
-      if (way.step !== undefined && asksFirst(way.step)) {
-        setAsked({ record, from: typeof state.value === 'string' ? state.value : '', step: way.step });
+      if (check.step !== undefined && asksFirst(check.step)) {
+        setPending({ record, from: typeof state.value === 'string' ? state.value : '', step: check.step });
         return;
       }
-      const action = way.step !== undefined ? 'transition' : field === 'assignee' ? 'assign' : 'edit';
-      await saveEdit(client, record.id, action, mutationsFor(state, state, key === nothing ? null : key));
+      const action = check.step !== undefined ? 'transition' : field === 'assignee' ? 'assign' : 'edit';
+      await saveEdit(client, record.id, action, mutationsFor(state, state, key === emptyColumnKey ? null : key));
     },
     form:
-      asked === null ? null : (
-        <StepForm
-          {...asked}
+      pending === null ? null : (
+        <MoveTransitionForm
+          {...pending}
           close={() => {
-            setAsked(null);
+            setPending(null);
           }}
         />
       ),
   };
 }
 
-function StepForm({ record, from, step, close }: AskedStep & { close: () => void }) {
+function MoveTransitionForm({ record, from, step, close }: PendingTransition & { close: () => void }) {
   return <TransitionForm record={record} from={from} next={step} edits={useRecordEdits(record.id)} close={close} />;
 }
 
-/** Reads a record that is about to be moved; null, with a message, where it cannot be read. */
+/** Fetches a record that is about to be moved. On failure it shows a toast and returns null. */
 export async function readMoved(id: string): Promise<RecordDetail | null> {
   try {
     return await api.record(id);
@@ -85,11 +85,11 @@ export async function readMoved(id: string): Promise<RecordDetail | null> {
   }
 }
 
-/** Whether people may move records by a date: it is a field of the kind, and not the program's. */
+/** Reports whether the user may edit a date field by dragging records in the calendar. */
 export const isMovable = (kind: KindDetail | undefined, date: string): boolean =>
   kind?.fields.some((field) => field.name === date && !field.readOnly) === true && kind.may.edit;
 
-/** Sets a date as it was read a moment ago. */
+/** Sets a date field, using a freshly fetched copy of the record as the baseline. */
 export async function setDate(client: ReturnType<typeof useQueryClient>, id: string, field: string, value: FieldValue) {
   const record = await readMoved(id);
   const now = record?.fields.find((one) => one.name === field);

@@ -17,20 +17,20 @@ import classes from './records.module.css';
 
 /** A column of a list of records. */
 export interface RecordColumn {
-  /** what the program sorts by as well */
+  /** also the sort key in the API */
   id: string;
   label: string;
-  /** what stands in a row, in words: the column has room for them */
+  /** returns the cell's text, which determines the column's width */
   reads?: (row: RecordRow) => string;
-  /** how much room it needs beside its words, or without any */
+  /** the width in pixels needed in addition to the text */
   room?: number;
   cell: (row: RecordRow, index: number) => ReactNode;
-  /** the program does not sort by it */
+  /** the server cannot sort by this column */
   unsorted?: boolean;
-  /** is there although nobody asked for it; the number and the title always are */
+  /** visible by default; the number and title columns are always visible */
   shown?: boolean;
   always?: boolean;
-  /** what it shows stands in this field, which has to be asked for */
+  /** the field that must be requested from the server for this column */
   field?: string;
 }
 
@@ -38,26 +38,26 @@ const checkWidth = 36;
 const cellPadding = 18;
 const sortArrow = 18;
 const headSize = 12;
-/** A number's digits are all as wide as the widest. */
+/** Measures a record number with tabular digits. */
 const numberWidth = (number: string) => textWidth(number.replaceAll(/\d/g, '0')) + 12;
 
-/** Long titles keep so much where there is little room, and even less before a list scrolls sideways. */
-const titleUsual = 230;
-const titleLeast = 150;
-/** What a window 1280 wide leaves for a list beside the sidebar and the scroll bar: so much fits without scrolling sideways, if it can. */
+/** The title column shrinks to the preferred width, then to the minimum, before the list scrolls horizontally. */
+const titlePreferredWidth = 230;
+const titleMinWidth = 150;
+/** The list's width in a 1280 px window, less the sidebar and scroll bar. Columns are sized to fit in it if possible. */
 export const smallList = 1045;
-/** Where the list is narrow a column keeps this much before it scrolls sideways, and where it is wide it takes no more. */
-const wordsLeast = 88;
-const wordsMost = 280;
+/** The minimum and maximum widths of a text column. */
+const textMinWidth = 88;
+const textMaxWidth = 280;
 
-/** A part of these says nothing. */
-const shownWhole = ['number', 'changedAt', 'createdAt'];
+/** These columns are never truncated, because a partial value is useless. */
+const untruncatedColumns = ['number', 'changedAt', 'createdAt'];
 
 const sum = (widths: readonly number[]): number => widths.reduce((all, width) => all + width, 0);
 
 /**
- * The grid's columns, each with room for what stands in these rows, and the width below which the list scrolls sideways. The title takes what is left. Numbers
- * and dates are shown whole.
+ * Computes the CSS grid template that fits the given rows, and the width below which the list scrolls horizontally. The title takes the
+ * remaining space; numbers and dates are never truncated.
  */
 export function gridOf(
   columns: readonly RecordColumn[],
@@ -65,22 +65,22 @@ export function gridOf(
   sort = '',
 ): { template: string; minWidth: number } {
   const neededBy = ({ id, reads, room = 0 }: RecordColumn) => {
-    const widthOf = shownWhole.includes(id) ? numberWidth : textWidth;
+    const widthOf = untruncatedColumns.includes(id) ? numberWidth : textWidth;
     const longest = reads === undefined ? 0 : Math.max(0, ...rows.map((row) => widthOf(reads(row))));
     return longest + room + cellPadding;
   };
   const sized = columns.map((column) => {
     const { id, label } = column;
     const head = textWidth(label, headSize) + cellPadding + (sort.replace('-', '') === id ? sortArrow : 0);
-    const most = Math.max(head, id === 'number' ? neededBy(column) : Math.min(neededBy(column), wordsMost));
-    return { id, most, least: shownWhole.includes(id) ? most : Math.max(head, Math.min(most, wordsLeast)) };
+    const most = Math.max(head, id === 'number' ? neededBy(column) : Math.min(neededBy(column), textMaxWidth));
+    return { id, most, least: untruncatedColumns.includes(id) ? most : Math.max(head, Math.min(most, textMinWidth)) };
   });
   const others = sized.filter(({ id }) => id !== 'title');
   const left = (taken: readonly number[]) => smallList - checkWidth - sum(taken);
   const title = Math.max(
-    titleLeast,
+    titleMinWidth,
     Math.min(
-      Math.max(titleUsual, left(others.map(({ most }) => most))),
+      Math.max(titlePreferredWidth, left(others.map(({ most }) => most))),
       left(others.map(({ least }) => least)),
       sized.find(({ id }) => id === 'title')?.most ?? 0,
     ),
@@ -96,7 +96,7 @@ export function gridOf(
 
 const riskMs = 4 * 3_600_000;
 
-/** What runs out when; what already has, or soon will, stands out. */
+/** Shows a due date, highlighted if it has passed or is near. */
 export function Due({ at }: { at: string | null }) {
   const t = useText();
   const now = useNow();
@@ -152,8 +152,8 @@ function Title({ row }: { row: RecordRow }) {
 
 const almostHourMs = 3_540_000;
 
-/** A time as it stands in a row, or will within the hour where that is longer. */
-function timeWords(language: Language, at: unknown): string {
+/** Returns the text to measure for a relative time: its current text or that of a time almost an hour ago, whichever is longer. */
+function widestTimeText(language: Language, at: unknown): string {
   const instant = typeof at === 'string' ? parseInstant(at) : null;
   if (instant === null) return '';
   const now = new Date();
@@ -163,11 +163,11 @@ function timeWords(language: Language, at: unknown): string {
   return words.length > later.length ? words : later;
 }
 
-/** Tells a time that is read as how far it is from now. What is planned is read by its date and hour. */
-const isMoment = (field: FieldMeta): boolean =>
+/** Reports whether a field is shown as a relative time. Planned starts and ends are shown as a date and time. */
+const isRelativeTime = (field: FieldMeta): boolean =>
   field.type === 'instant' && field.day !== true && !['start', 'end'].includes(field.name);
 
-function wordsOf(t: Catalogue, language: Language, row: RecordRow, field: FieldMeta): string {
+function cellText(t: Catalogue, language: Language, row: RecordRow, field: FieldMeta): string {
   const value = row.values[field.name] ?? null;
   return valueText(
     t,
@@ -181,8 +181,8 @@ function Value({ row, field }: { row: RecordRow; field: FieldMeta }) {
   const t = useText();
   const language = useLanguage();
   const value = row.values[field.name] ?? null;
-  if (isMoment(field)) return <Ago at={typeof value === 'string' ? value : null} />;
-  const text = wordsOf(t, language, row, field);
+  if (isRelativeTime(field)) return <Ago at={typeof value === 'string' ? value : null} />;
+  const text = cellText(t, language, row, field);
   if (text === '') return <span className="faint">{t.common.unset}</span>;
   const picture = field.choices?.find((choice) => choice.key === value)?.icon;
   if (!hasPicture(picture)) return text;
@@ -194,15 +194,15 @@ function Value({ row, field }: { row: RecordRow; field: FieldMeta }) {
   );
 }
 
-/** Room for the picture or the mark that stands before some words. */
-const markRoom = 22;
-/** Columns that rows can show by themselves, by the field that they belong to. */
-function ownColumns(t: Catalogue, language: Language): Record<string, RecordColumn> {
-  const time = (at: unknown) => timeWords(language, at);
+/** The width in pixels of the icon before a cell's text. */
+const iconWidth = 22;
+/** Returns the built-in columns by ID. Every row carries their data. */
+function builtInColumns(t: Catalogue, language: Language): Record<string, RecordColumn> {
+  const time = (at: unknown) => widestTimeText(language, at);
   const unset = <span className="faint">{t.common.unset}</span>;
   const person = (of: (row: RecordRow) => RecordRow['assignee']): Omit<RecordColumn, 'id' | 'label'> => ({
     reads: (r) => of(r)?.title ?? t.tickets.unassignedCell,
-    room: markRoom + 4,
+    room: iconWidth + 4,
     shown: true,
     cell: (r) => {
       const one = of(r);
@@ -211,7 +211,7 @@ function ownColumns(t: Catalogue, language: Language): Record<string, RecordColu
   });
   const status: Omit<RecordColumn, 'id' | 'label'> = {
     reads: (r) => t.common.word(r.statusLabel ?? r.status ?? ''),
-    room: markRoom,
+    room: iconWidth,
     shown: true,
     cell: (r) =>
       r.status === undefined || r.status === '' ? (
@@ -241,7 +241,7 @@ function ownColumns(t: Catalogue, language: Language): Record<string, RecordColu
       id: 'priority',
       label: t.tickets.priority,
       reads: (r) => t.common.word(r.priorityLabel ?? r.priority ?? ''),
-      room: markRoom,
+      room: iconWidth,
       shown: true,
       cell: (r) =>
         r.priority === null || r.priority === '' ? (
@@ -262,7 +262,7 @@ function ownColumns(t: Catalogue, language: Language): Record<string, RecordColu
       id: 'due',
       label: t.tickets.due,
       reads: (r) => time(r.due),
-      room: markRoom,
+      room: iconWidth,
       shown: true,
       cell: (r) => <Due at={r.due} />,
     },
@@ -296,13 +296,13 @@ function ownColumns(t: Catalogue, language: Language): Record<string, RecordColu
   return Object.fromEntries(columns.map((column) => [column.id, column]));
 }
 
-/** Columns by name. */
+/** Returns the built-in columns with the given IDs. */
 export function namedColumns(t: Catalogue, language: Language, names: readonly string[]): RecordColumn[] {
-  const known = ownColumns(t, language);
+  const known = builtInColumns(t, language);
   return names.flatMap((name) => known[name] ?? []);
 }
 
-/** The columns that a feature names for the lists of a kind, any of its fields among them, all of them shown. */
+/** Returns the columns that a feature configured for a kind, all visible by default. They can be any of its fields. */
 export function chosenColumns(
   t: Catalogue,
   language: Language,
@@ -316,11 +316,11 @@ export function chosenColumns(
   });
 }
 
-/** Fields that no column has room for, or that stand in the title's. */
-const withoutColumn = (field: FieldMeta, title: string): boolean =>
+/** Reports whether a field gets no column, because it is too long or is shown in the title column. */
+const hasNoColumn = (field: FieldMeta, title: string): boolean =>
   field.type === 'markdown' || field.rule === 'list' || field.name === title || field.name === 'tags';
 
-/** The columns that follow from what the program says of a kind. Those of `first` are there before anything is known of it. */
+/** Derives the columns from a kind's definition. The columns in `first` are available before the definition has loaded. */
 export function columnsOf(
   t: Catalogue,
   language: Language,
@@ -328,10 +328,10 @@ export function columnsOf(
   first: readonly RecordColumn[],
 ): RecordColumn[] {
   if (kind === undefined) return [...first];
-  const known = ownColumns(t, language);
+  const known = builtInColumns(t, language);
   const usual = ['due', 'changedAt', 'createdAt'].filter((name) => kind.sorts.includes(name));
   const fields = kind.fields
-    .filter((field) => !withoutColumn(field, kind.title))
+    .filter((field) => !hasNoColumn(field, kind.title))
     .map(
       (field): RecordColumn =>
         known[field.name] ?? {
@@ -340,8 +340,10 @@ export function columnsOf(
           unsorted: !kind.sorts.includes(field.name),
           field: field.name,
           reads: (row) =>
-            isMoment(field) ? timeWords(language, row.values[field.name]) : wordsOf(t, language, row, field),
-          room: (field.choices ?? []).some((choice) => hasPicture(choice.icon)) ? markRoom : 0,
+            isRelativeTime(field)
+              ? widestTimeText(language, row.values[field.name])
+              : cellText(t, language, row, field),
+          room: (field.choices ?? []).some((choice) => hasPicture(choice.icon)) ? iconWidth : 0,
           cell: (row) => <Value row={row} field={field} />,
         },
     );
@@ -355,7 +357,7 @@ export function columnsOf(
       ? { ...column, label: fieldLabel(t, title.name, title.label) }
       : column,
   );
-  // Whoever names the columns of a list means these; all others are there to be chosen.
+  // If a feature configures columns, only those are visible by default. The others can be enabled.
   const all =
     first.length > 0
       ? [...first, ...[...fields, ...namedColumns(t, language, usual)].map((column) => ({ ...column, shown: false }))]

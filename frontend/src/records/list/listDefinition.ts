@@ -4,7 +4,7 @@ import type { Start } from '@/lib/recordQuery';
 import type { RowProps } from '@/records/feature';
 import type { RecordColumn } from './columns';
 
-/** What a list calls its records. */
+/** The texts that a list uses for its records. */
 export type ListWords = Pick<
   Catalogue['records'],
   | 'resultCount'
@@ -22,29 +22,29 @@ export type ListWords = Pick<
   | 'bulkSame'
 >;
 
-/** What a feature says of a list of its records; all else follows from what the program says of their kind. */
+/** A feature's configuration of a list. Everything else is derived from the kind's definition. */
 export interface Listing {
-  /** kinds that the program lists together; the first one says which fields there are */
+  /** the kinds that are listed together; the first one defines the fields */
   kinds: readonly string[];
-  /** where it stands, without what is behind the "?" */
+  /** the list's base URL */
   address: string;
-  /** the name under which its columns are kept; without it, the first kind */
+  /** the key under which the column choice is stored; defaults to the first kind */
   name?: string;
-  /** columns of its own: they come first, and are there before anything is known of the kind */
+  /** custom columns, which come first and are available before the kind's definition has loaded */
   columns?: (t: Catalogue, language: Language) => RecordColumn[];
   words?: (t: Catalogue) => Partial<ListWords>;
-  /** what it opens with */
+  /** the initial view */
   start?: Start | undefined;
-  /** its states can be chosen at once above it */
+  /** shows a state switcher above the list */
   byState?: true | undefined;
-  /** the filters that are always there */
+  /** the filters that are always shown */
   filters?: readonly string[] | undefined;
-  /** what stands above its filters */
+  /** rendered above the filters */
   head?: ComponentType | undefined;
-  /** draws a record as a card */
+  /** renders a record as a card */
   card?: ComponentType<RowProps> | undefined;
-  /** what stands above its rows in a view */
+  /** rendered above the rows, by view name */
   above?: Partial<Record<string, ComponentType>>;
-  /** what stands beside its actions, such as the way to a screen of its own */
+  /** rendered next to the actions, for example a link to another screen */
   beside?: ComponentType | undefined;
 }

@@ -63,19 +63,19 @@ afterEach(() => {
   localStorage.clear();
 });
 
-it('lists a kind that only the program knows, with its columns and filters', async () => {
+it('lists a kind that no feature registers, with its columns and filters', async () => {
   program({
     'GET /kinds': { kinds: [kind] },
     'GET /prefs': { density: 'comfortable' },
     'GET /records': { records: [row], total: 1, offset: 0, next: null, counts, revision: '1' },
   });
-  const asked: RecordQuery[] = [];
+  const emittedQueries: RecordQuery[] = [];
   await show(
     <RecordsScreen
       title="Licences"
       listing={{ kinds: ['licence'], address: '/records/licence' }}
       query={readRecordQuery({})}
-      onQuery={(query) => asked.push(query)}
+      onQuery={(query) => emittedQueries.push(query)}
     />,
   );
   const grid = await screen.findByRole('grid', { name: 'Licences' });
@@ -90,10 +90,10 @@ it('lists a kind that only the program knows, with its columns and filters', asy
   await userEvent.click(screen.getByRole('button', { name: 'Filter' }));
   await userEvent.click(await screen.findByRole('menuitem', { name: 'vendor' }));
   await userEvent.click(await screen.findByRole('checkbox', { name: 'Acme' }));
-  expect(asked.at(-1)?.filters).toEqual({ vendor: ['acme'] });
+  expect(emittedQueries.at(-1)?.filters).toEqual({ vendor: ['acme'] });
 });
 
-it('draws records as cards where their kind has some, narrowed to one state at once and to a span of numbers', async () => {
+it('shows records as cards and filters them by state and number range', async () => {
   program({
     'GET /kinds': { kinds: [kind] },
     'GET /prefs': { density: 'comfortable' },
@@ -107,7 +107,7 @@ it('draws records as cards where their kind has some, narrowed to one state at o
     },
   });
   const start: Start = { view: 'all', sort: 'title', as: 'cards' };
-  const asked: RecordQuery[] = [];
+  const emittedQueries: RecordQuery[] = [];
   await show(
     <RecordsScreen
       title="Licences"
@@ -119,7 +119,7 @@ it('draws records as cards where their kind has some, narrowed to one state at o
         card: ({ row: { title } }) => <b>{title}</b>,
       }}
       query={readRecordQuery({}, {}, start)}
-      onQuery={(query) => asked.push(query)}
+      onQuery={(query) => emittedQueries.push(query)}
     />,
   );
   const cards = await screen.findByRole('list', { name: 'Licences' });
@@ -128,18 +128,18 @@ it('draws records as cards where their kind has some, narrowed to one state at o
 
   await userEvent.click(screen.getByRole('button', { name: 'Shown as: Cards' }));
   await userEvent.click(await screen.findByRole('menuitemradio', { name: 'List' }));
-  expect(asked.at(-1)).toEqual({ view: 'all', sort: 'title', q: '', filters: {} });
+  expect(emittedQueries.at(-1)).toEqual({ view: 'all', sort: 'title', q: '', filters: {} });
 
   await userEvent.click(screen.getByRole('radio', { name: 'Retired' }));
-  expect(asked.at(-1)?.filters).toEqual({ stage: ['retired'] });
+  expect(emittedQueries.at(-1)?.filters).toEqual({ stage: ['retired'] });
 
   await userEvent.click(screen.getByRole('button', { name: 'Filter' }));
   await userEvent.click(await screen.findByRole('menuitem', { name: 'Seats' }));
   await userEvent.type(await screen.findByRole('textbox', { name: 'From' }), '5');
-  expect(asked.at(-1)?.filters).toEqual({ seats: ['5..'] });
+  expect(emittedQueries.at(-1)?.filters).toEqual({ seats: ['5..'] });
 });
 
-it('says spans of numbers in words, and takes no others', () => {
+it('formats number ranges and rejects invalid bounds', () => {
   const t = textsIn('de');
   expect(
     ['12..12', '1500..', '..2,5', '1..2', '-'].map((span) => figureWords(t, 'de', span.replace(',', '.'))),
@@ -148,7 +148,7 @@ it('says spans of numbers in words, and takes no others', () => {
   expect(typed.map((one) => figureTyped(one, 'de'))).toEqual(['12.5', '-3', '', null, null, '1800']);
 });
 
-it('gives a column room for its words and its head, and the rest to the title', () => {
+it('sizes a column to its content and header, and gives the rest to the title', () => {
   const columns = [
     { id: 'number', label: 'Number', reads: () => 'INC-LYO-00006', cell: () => null },
     { id: 'title', label: 'Title', reads: () => 'VPN', cell: () => null },
@@ -159,7 +159,7 @@ it('gives a column room for its words and its head, and the rest to the title', 
   expect(widths).toEqual(['36px', '129px', '129px', '150px', '1fr', '119px', '119px', '88px', '157px']);
 });
 
-it('never narrows a date, whose digits are all as wide as the widest', () => {
+it('never truncates a date, and measures it with tabular digits', () => {
   const columns = [{ id: 'changedAt', label: 'Changed', reads: () => 'Dec 31, 2025', cell: () => null }];
   expect(gridOf(columns, [row]).template).toBe('36px minmax(113px, 113px)');
 });

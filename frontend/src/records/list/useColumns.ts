@@ -6,16 +6,16 @@ import { isShown, useColumnChoice } from './useListState';
 
 interface Columns {
   columns: readonly RecordColumn[];
-  /** those that are shown: the same list as long as they are the same */
+  /** the visible columns, as a memoised array */
   seen: readonly RecordColumn[];
-  /** of those that are shown, the ones that can be hidden */
+  /** the IDs of the visible columns that can be hidden */
   ids: readonly string[];
-  /** what the program is asked for their sake */
+  /** the fields to request from the server for the visible columns */
   fields: readonly string[];
   choose: (column: string, visible: boolean) => void;
 }
 
-/** The columns of a list, and which are shown: those of its saved view, or those that a person chose on this device. */
+/** Returns a list's columns and their visibility, taken from the saved view or else from the user's choice on this device. */
 export function useColumns({ listing, kind, query, onQuery }: ShownRecords): Columns {
   const t = useText();
   const language = useLanguage();

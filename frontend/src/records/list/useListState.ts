@@ -26,7 +26,7 @@ export function useColumnChoice(list: string): [Visibility, (column: string, vis
 export const isShown = (column: RecordColumn, choice: Visibility): boolean =>
   column.always === true || (choice[column.id] ?? column.shown === true);
 
-/** The active row and the selected ones, remembered for when the list is opened again. */
+/** Tracks the active and selected rows, and remembers them for when the list is reopened. */
 export function useListPlace(list: string, rowAt: (index: number) => Row | undefined) {
   const [state, setState] = useState(() => ({ list, ...positionIn(list) }));
   if (state.list !== list) setState({ list, ...positionIn(list) });

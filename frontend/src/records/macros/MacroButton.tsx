@@ -12,7 +12,7 @@ import { Dialog } from '@/ui/Dialog';
 import { toastDone, useUndo } from '@/records/useUndo';
 import { MacroList } from './MacroList';
 
-/** Several changes and a text on one record: the button opens the list, and a digit does it. */
+/** Opens the list of macros for a record. A macro applies several edits and a text at once, and a digit runs it. */
 export function MacroButton({ record }: { record: { id: string; kind: string; archived: boolean } }) {
   const t = useText();
   const client = useQueryClient();

@@ -6,13 +6,13 @@ import classes from './macros.module.css';
 
 interface MacroListProps {
   macros: readonly Macro[];
-  /** the key of the one that was chosen and is still to be confirmed */
+  /** the key of the selected macro that awaits confirmation */
   chosen?: string;
   busy: boolean;
   choose: (macro: Macro) => void;
 }
 
-/** Macros to choose from: by their digits or by a click. */
+/** Lists macros for selection by digit or click. */
 export function MacroList({ macros, chosen, busy, choose }: MacroListProps) {
   const t = useText();
   const byDigit = useRef<(digit: string) => boolean>(() => false);
@@ -26,8 +26,8 @@ export function MacroList({ macros, chosen, busy, choose }: MacroListProps) {
   });
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
-      const held = event.ctrlKey || event.metaKey || event.altKey || event.repeat;
-      if (!held && byDigit.current(event.key)) event.preventDefault();
+      const isModified = event.ctrlKey || event.metaKey || event.altKey || event.repeat;
+      if (!isModified && byDigit.current(event.key)) event.preventDefault();
     };
     window.addEventListener('keydown', onKey);
     return () => {

@@ -7,12 +7,12 @@ import classes from './record.module.css';
 
 interface CausesProps {
   id: string;
-  /** what the record may be to those that are proposed */
+  /** the type of link from this record to the suggested ones */
   as: 'causes' | 'caused_by';
   proposed: readonly LinkedView[];
 }
 
-/** Records that may be the cause of one, or its effect; a click says that they are. */
+/** Suggests records as possible causes or effects of a record, each with a button that links it. */
 export function Causes({ id, as, proposed }: CausesProps) {
   const t = useText();
   const link = useLinking(id);

@@ -19,13 +19,13 @@ import { Empty, Loaded } from '@/ui/states';
 const shownMax = 120;
 const partsMax = 4;
 const recordsMax = 3;
-/** More fields than this in one edit are folded. */
+/** An edit with more fields than this is collapsed. */
 const openMax = 6;
 
-/** Fields that are added to, and never changed. */
-const said = new Set(['replies', 'notes', 'work']);
+/** Append-only fields. */
+const appendOnlyFields = new Set(['replies', 'notes', 'work']);
 
-function shown(display: string | undefined, value: unknown): string {
+function displayText(display: string | undefined, value: unknown): string {
   if (display !== undefined && display !== '') return display;
   if (typeof value === 'string') return value;
   if (typeof value === 'number' || typeof value === 'boolean') return String(value);
@@ -36,15 +36,15 @@ function shown(display: string | undefined, value: unknown): string {
 
 const instant = /^\d{4}-\d\d-\d\dT[\d:.]+(Z|[+-]\d\d:\d\d)$/;
 
-/** A value short enough for a line; instants as people write them. */
-function cut(text: string, language: string): string {
+/** Shortens a value to fit on one line and formats timestamps. */
+function formatShort(text: string, language: string): string {
   const at = instant.test(text) ? parseInstant(text) : null;
   if (at !== null) return dateOrTime(at, language);
   return shortened(text, shownMax);
 }
 
-/** What is kept for the machine, such as a figure of a log or what only the recovery key opens, has no words. */
-function hasWords(row: ChangeView): boolean {
+/** Reports whether a row is worth showing. Internal data, such as log positions or data encrypted for the recovery key, is not. */
+function isDisplayable(row: ChangeView): boolean {
   return (
     row.action !== 'keep_authority' &&
     row.action !== 'back_up' &&
@@ -54,51 +54,51 @@ function hasWords(row: ChangeView): boolean {
     row.field !== 'phases' &&
     row.field !== 'billing_history' &&
     row.field !== 'shift_schedule' &&
-    shown(row.fromDisplay, row.from) + shown(row.toDisplay, row.to) !== ''
+    displayText(row.fromDisplay, row.from) + displayText(row.toDisplay, row.to) !== ''
   );
 }
 
-/** The steps that rows of a history belong to, each with its rows. An import is one edit of many steps, each by its person at its time. */
+/** Groups history rows by edit. An import is one edit with many authors and times, so it is split by those as well. */
 export function editsOf(rows: readonly ChangeView[]): ChangeView[][] {
   return groupRuns(rows, (row) => [row.edit, row.at, row.by?.id ?? ''].join(' '));
 }
 
-/** The same for work on many records: what one person imported in a run is one step, because nobody reads a thousand. */
+/** Groups the history rows of many records by edit, collapsing consecutive imports by one person into a single entry. */
 export function workOf(rows: readonly ChangeView[]): ChangeView[][] {
   return groupRuns(rows, (row) =>
     row.action === 'import' ? `import ${row.by?.id ?? ''}` : [row.edit, row.at, row.by?.id ?? ''].join(' '),
   );
 }
 
-/** Several values of one field, such as tags, as one row. */
-function joined(rows: readonly ChangeView[]): ChangeView[] {
+/** Joins several values of one field, such as tags, into one row. */
+function joinFieldValues(rows: readonly ChangeView[]): ChangeView[] {
   return groupRuns(rows, (row) =>
     row.fromDisplay === undefined && row.from === undefined
       ? (row.field ?? '')
-      : `${row.edit} ${row.field ?? ''} ${shown(row.fromDisplay, row.from)}`,
+      : `${row.edit} ${row.field ?? ''} ${displayText(row.fromDisplay, row.from)}`,
   ).flatMap((same) => {
     const [first] = same;
     if (first === undefined) return [];
     return same.length === 1
       ? [first]
-      : [{ ...first, toDisplay: same.map((row) => shown(row.toDisplay, row.to)).join(', ') }];
+      : [{ ...first, toDisplay: same.map((row) => displayText(row.toDisplay, row.to)).join(', ') }];
   });
 }
 
-/** One edit in words: who did what, and each field from what to what. */
+/** Shows one edit: its author, its action, and the old and new value of each field. */
 export function EditLine({ rows, withRecord = false }: { rows: readonly ChangeView[]; withRecord?: boolean }) {
   const t = useText();
   const [first] = rows;
   if (first === undefined) return null;
-  const parts = joined(rows.filter(hasWords));
-  const born = first.action === 'create' || first.action === 'starter' || first.action === 'import';
-  const listed = withRecord && born ? [] : parts.slice(0, withRecord ? partsMax : parts.length);
-  const only = !born && listed.length === 1 && parts.length === 1 ? listed[0] : undefined;
-  const removal = first.action === 'redact'; // what it says then is the reason
+  const parts = joinFieldValues(rows.filter(isDisplayable));
+  const isCreation = first.action === 'create' || first.action === 'starter' || first.action === 'import';
+  const listed = withRecord && isCreation ? [] : parts.slice(0, withRecord ? partsMax : parts.length);
+  const only = !isCreation && listed.length === 1 && parts.length === 1 ? listed[0] : undefined;
+  const removal = first.action === 'redact'; // the value of an erasure is its reason
   const nameOf = (row: ChangeView) =>
     removal ? t.removal.why : only === undefined ? fieldLabel(t, row.field ?? '', row.label ?? row.field ?? '') : '';
   const lines = listed.map((row) => (
-    <Part key={`${row.field ?? ''}-${shown(row.toDisplay, row.to)}`} row={row} name={nameOf(row)} />
+    <FieldChange key={`${row.field ?? ''}-${displayText(row.toDisplay, row.to)}`} row={row} name={nameOf(row)} />
   ));
   const records = withRecord ? recordsOf(rows) : [];
   return (
@@ -111,7 +111,7 @@ export function EditLine({ rows, withRecord = false }: { rows: readonly ChangeVi
               ? didLabel(t, first.action)
               : removal
                 ? t.removal.did(fieldLabel(t, only.field ?? '', only.label ?? ''))
-                : (said.has(only.field ?? '') ? t.ticket.addedTo : t.ticket.changedField)(
+                : (appendOnlyFields.has(only.field ?? '') ? t.ticket.addedTo : t.ticket.changedField)(
                     fieldLabel(t, only.field ?? '', only.label ?? ''),
                   )}
           </span>
@@ -150,26 +150,26 @@ function recordsOf(rows: readonly (ChangeView & Partial<Pick<NewestChange, 'reco
   ];
 }
 
-/** Fields in which people write as they like: a title "Monitor" is no category. */
-const typed = new Set(['title', 'description', 'body', 'location', 'tags']);
-/** Fields in which they write Markdown; a line shows the words of it. */
-const marked = new Set(['replies', 'notes', 'description', 'body', 'features']);
+/** Free-text fields, which are never translated: the title "Monitor" is not the category of that name. */
+const freeTextFields = new Set(['title', 'description', 'body', 'location', 'tags']);
+/** Markdown fields, which are shown as plain text. */
+const markdownFields = new Set(['replies', 'notes', 'description', 'body', 'features']);
 
-function Part({ row, name }: { row: ChangeView; name: string }) {
+function FieldChange({ row, name }: { row: ChangeView; name: string }) {
   const t = useText();
   const language = useLanguage();
-  const named = (words: string) => (typed.has(row.field ?? '') ? words : t.common.word(words));
-  const words = (display: string | undefined, value: unknown) => {
+  const translate = (words: string) => (freeTextFields.has(row.field ?? '') ? words : t.common.word(words));
+  const format = (display: string | undefined, value: unknown) => {
     if (typeof value === 'boolean') return value ? t.common.yes : t.common.no;
-    const text = shown(display, value);
+    const text = displayText(display, value);
     if (wasRemoved(text)) return t.removal.removed;
     const stored = row.day === true ? parseInstant(text) : null;
     if (stored !== null) return dayText(dayMeant(stored), language);
-    return marked.has(row.field ?? '') ? unmarked(text) : named(text);
+    return markdownFields.has(row.field ?? '') ? unmarked(text) : translate(text);
   };
-  const [before, after] = fromDifference(words(row.fromDisplay, row.from), words(row.toDisplay, row.to), shownMax);
-  const from = cut(before, language);
-  const to = cut(after, language);
+  const [before, after] = fromDifference(format(row.fromDisplay, row.from), format(row.toDisplay, row.to), shownMax);
+  const from = formatShort(before, language);
+  const to = formatShort(after, language);
   return (
     <div className={classes.part}>
       {name !== '' && <span className={classes.what}>{name}</span>}

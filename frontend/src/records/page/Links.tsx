@@ -21,21 +21,21 @@ import classes from './Links.module.css';
 
 const linked = 'linked';
 
-function meaningLabel(t: Catalogue, meaning: { as: string; label: string }): string {
+function linkTypeLabel(t: Catalogue, meaning: { as: string; label: string }): string {
   return (t.links.meanings as Record<string, string>)[meaning.as] ?? meaning.label;
 }
 
-interface Act {
+interface LinkAction {
   as: string;
   to: string;
 }
 
-/** Makes or takes back links of a record, and shows what came of it on both sides. */
+/** Returns a function that adds or removes a link and refreshes both records. The function reports whether it succeeded. */
 export function useLinking(id: string) {
   const client = useQueryClient();
-  return async (act: Act, away = false): Promise<boolean> => {
+  return async (act: LinkAction, unlink = false): Promise<boolean> => {
     try {
-      const now = await (away ? api.unlink(id, act) : api.link(id, act));
+      const now = await (unlink ? api.unlink(id, act) : api.link(id, act));
       client.setQueryData<LinkList>(keys.links(id), now);
       for (const one of [id, act.to]) void client.invalidateQueries({ queryKey: keys.record(one) });
       return true;
@@ -46,8 +46,8 @@ export function useLinking(id: string) {
   };
 }
 
-/** What a record has to do with others, by meaning. */
-export function Links({ record, may }: { record: RecordView; /** this person may change them */ may: boolean }) {
+/** Lists a record's links, grouped by link type. */
+export function Links({ record, may }: { record: RecordView; /** the user may edit the links */ may: boolean }) {
   const t = useText();
   const kind = useKind(record.kind);
   const { data } = useQuery(queries.links(record.id));
@@ -78,7 +78,7 @@ export function Links({ record, may }: { record: RecordView; /** this person may
       action: { label: t.common.undo, run: () => void act({ as, to: other.id }) },
     });
   };
-  // The program may give those that the other side said behind its own.
+  // The server may return incoming links after outgoing ones, so sort by type before grouping.
   const order = data.meanings.map((one) => one.as);
   const byMeaning = groupRuns(
     [...all].sort((a, b) => order.indexOf(a.as) - order.indexOf(b.as)),
@@ -107,11 +107,11 @@ export function Links({ record, may }: { record: RecordView; /** this person may
         if (first === undefined) return null;
         return (
           <div key={first.as}>
-            <div className={classes.meaning}>{meaningLabel(t, first)}</div>
-            <ul aria-label={meaningLabel(t, first)}>
+            <div className={classes.meaning}>{linkTypeLabel(t, first)}</div>
+            <ul aria-label={linkTypeLabel(t, first)}>
               {group.map(({ as, record: other }) => (
                 <li key={other.id}>
-                  <Line other={other} />
+                  <LinkedRecord other={other} />
                   {changeable && (
                     <ActionIcon
                       size={22}
@@ -142,7 +142,7 @@ export function Links({ record, may }: { record: RecordView; /** this person may
   );
 }
 
-function Line({ other }: { other: LinkedView }) {
+function LinkedRecord({ other }: { other: LinkedView }) {
   const t = useText();
   if (other.title === '' && other.kind === '') return <span className="faint">{t.links.unknown}</span>;
   return (
@@ -164,7 +164,7 @@ function Line({ other }: { other: LinkedView }) {
 interface LinkFormProps {
   record: RecordView;
   meanings: LinkList['meanings'];
-  link: (act: Act) => Promise<boolean>;
+  link: (act: LinkAction) => Promise<boolean>;
   close: () => void;
 }
 
@@ -191,7 +191,7 @@ function LinkForm({ record, meanings, link, close }: LinkFormProps) {
   };
   const { send, onKey } = useSubmission(submit);
   return (
-    // Escape and Ctrl Enter work from every input inside.
+    // Escape and Ctrl+Enter work from every input inside.
     // eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
     <form
       className={classes.form}
@@ -210,7 +210,7 @@ function LinkForm({ record, meanings, link, close }: LinkFormProps) {
       <RefInput
         label={t.links.record}
         placeholder={t.links.find}
-        // Only what can be linked itself is offered.
+        // Only offer kinds that support links.
         target={kinds.flatMap((one) => (one.detail?.traits.includes(linked) === true ? [one.kind] : []))}
         except={record.id}
         open
@@ -224,7 +224,7 @@ function LinkForm({ record, meanings, link, close }: LinkFormProps) {
       />
       <Select
         label={t.links.meaning}
-        data={meanings.map((one) => ({ value: one.as, label: meaningLabel(t, one) }))}
+        data={meanings.map((one) => ({ value: one.as, label: linkTypeLabel(t, one) }))}
         value={as}
         onChange={(next) => {
           if (next !== null) setChosen(next);

@@ -3,7 +3,7 @@ import { Link } from '@tanstack/react-router';
 import { useLanguage } from '@/state/language';
 import { useKind } from '@/records/kinds';
 
-/** Leads to the list of a kind that has no way of its own. */
+/** Links to the list of a kind that has no navigation entry. */
 export function ListButton({ of, label }: { of: string; label?: string }) {
   const language = useLanguage();
   const { list, many } = useKind(of);

@@ -13,12 +13,12 @@ import { RefInput } from '../fields/RefInput';
 import { numberOf } from '../links';
 import { toastDone, useUndo } from '../useUndo';
 
-/** How many of the chosen tickets are looked at for the one that was there first. */
-const lookedAt = 20;
+/** How many of the selected tickets are fetched to find the oldest. */
+const maxCandidates = 20;
 
 const mergedInto = (into: string | null): Mutation[] => [{ op: 'set', field: 'merged_into', value: into, seen: [] }];
 
-/** Has tickets that are the same matter go on as one: in any other ticket, or in the oldest of several. */
+/** Merges duplicate tickets into a target ticket. If several are selected, the target defaults to the oldest. */
 export function MergeForm({ ids, close }: { ids: readonly string[]; close: (merged: boolean) => void }) {
   const t = useText();
   const client = useQueryClient();
@@ -26,12 +26,14 @@ export function MergeForm({ ids, close }: { ids: readonly string[]; close: (merg
   const [chosen, setChosen] = useState<string | null | undefined>(undefined);
   const [busy, setBusy] = useState(false);
   const several = ids.length > 1;
-  const known = useQueries({ queries: several ? ids.slice(0, lookedAt).map((id) => queries.basicRecord(id)) : [] });
+  const known = useQueries({
+    queries: several ? ids.slice(0, maxCandidates).map((id) => queries.basicRecord(id)) : [],
+  });
   const oldest = known
     .flatMap(({ data }) => (data === undefined ? [] : [data]))
     .reduce<RecordView | null>((first, one) => (first === null || one.createdAt < first.createdAt ? one : first), null);
   const into = (chosen === undefined ? oldest?.id : chosen) ?? '';
-  const { data: remaining } = useQuery({ ...queries.basicRecord(into), enabled: into !== '' });
+  const { data: target } = useQuery({ ...queries.basicRecord(into), enabled: into !== '' });
   const records = ids.filter((id) => id !== into);
   const plan = useQuery({
     queryKey: ['merge', records, into],
@@ -39,7 +41,7 @@ export function MergeForm({ ids, close }: { ids: readonly string[]; close: (merg
     enabled: into !== '' && records.length > 0,
     gcTime: 0,
   });
-  const called = remaining === undefined ? '' : `${numberOf(remaining)} ${remaining.title}`;
+  const targetLabel = target === undefined ? '' : `${numberOf(target)} ${target.title}`;
   const merge = async (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
     if (busy || plan.data === undefined || plan.data.changed === 0) return;
@@ -47,7 +49,7 @@ export function MergeForm({ ids, close }: { ids: readonly string[]; close: (merg
     try {
       const { changed } = await bulkEdit(client, { records }, { action: 'merge', changes: mergedInto(into) });
       close(true);
-      toastDone(t, t.merging.done(changed, remaining === undefined ? '' : numberOf(remaining)), undo);
+      toastDone(t, t.merging.done(changed, target === undefined ? '' : numberOf(target)), undo);
     } catch (error) {
       toastError(error);
     }
@@ -63,14 +65,14 @@ export function MergeForm({ ids, close }: { ids: readonly string[]; close: (merg
         open={!several}
         required
         value={into === '' ? null : into}
-        display={remaining === undefined ? '' : `${numberOf(remaining)} ${remaining.title}`}
+        display={target === undefined ? '' : `${numberOf(target)} ${target.title}`}
         onChange={setChosen}
       />
       {plan.data !== undefined && (
         <div role="status">
           {plan.data.changed > 0 && (
             <>
-              <div>{t.merging.fits(plan.data.changed, called)}</div>
+              <div>{t.merging.fits(plan.data.changed, targetLabel)}</div>
               <div className="muted">{t.merging.effect}</div>
             </>
           )}

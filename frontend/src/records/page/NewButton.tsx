@@ -3,7 +3,7 @@ import { Link } from '@tanstack/react-router';
 import { useLanguage, useText } from '@/state/language';
 import { mayCreate, newOf, useKind } from '@/records/kinds';
 
-/** Leads to the form of a kind, for whoever may make one. */
+/** Links to a kind's creation form if the user may create such records. */
 export function NewButton({ of, first = false }: { of: string; first?: boolean }) {
   const t = useText();
   const language = useLanguage();

@@ -11,13 +11,13 @@ import { fieldLeftOpen } from '../fields/useSubmission';
 import { RefInput } from '../fields/RefInput';
 import { usePathOf } from '../kinds';
 
-/** Says what is behind several tickets: a problem that is there already, or a new one that is made of them. */
+/** Links several tickets to an existing problem, or creates a problem from them. */
 export function ProblemForm({ ids, close }: { ids: readonly string[]; close: () => void }) {
   const t = useText();
   const client = useQueryClient();
   const navigate = useNavigate();
   const pathOf = usePathOf();
-  const [known, setKnown] = useState<{ id: string; name: string } | null>(null);
+  const [existing, setExisting] = useState<{ id: string; name: string } | null>(null);
   const [busy, setBusy] = useState(false);
   const submit = async (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
@@ -26,17 +26,17 @@ export function ProblemForm({ ids, close }: { ids: readonly string[]; close: () 
     if (busy || unfinished !== null) return;
     setBusy(true);
     try {
-      if (known === null) {
-        const made = await api.createProblem([...ids]);
-        updateCachedRecord(client, made);
-        toast({ tone: 'good', sentence: t.problems.made(made.title) });
+      if (existing === null) {
+        const created = await api.createProblem([...ids]);
+        updateCachedRecord(client, created);
+        toast({ tone: 'good', sentence: t.problems.made(created.title) });
         close();
-        await navigate({ to: pathOf(made) });
+        await navigate({ to: pathOf(created) });
         return;
       }
-      for (const id of ids) await api.link(id, { as: 'caused_by', to: known.id });
-      for (const id of [...ids, known.id]) void client.invalidateQueries({ queryKey: keys.record(id) });
-      toast({ tone: 'good', sentence: t.problems.linked(ids.length, known.name) });
+      for (const id of ids) await api.link(id, { as: 'caused_by', to: existing.id });
+      for (const id of [...ids, existing.id]) void client.invalidateQueries({ queryKey: keys.record(id) });
+      toast({ tone: 'good', sentence: t.problems.linked(ids.length, existing.name) });
       close();
     } catch (error) {
       toastError(error);
@@ -49,15 +49,15 @@ export function ProblemForm({ ids, close }: { ids: readonly string[]; close: () 
         label={t.problems.existing}
         placeholder={t.problems.existingHint}
         target="problem"
-        value={known?.id ?? null}
-        display={known?.name ?? ''}
+        value={existing?.id ?? null}
+        display={existing?.name ?? ''}
         onChange={(id, name) => {
-          setKnown(id === null ? null : { id, name: name ?? '' });
+          setExisting(id === null ? null : { id, name: name ?? '' });
         }}
       />
       <Group gap={8}>
         <Button type="submit" loading={busy}>
-          {known === null ? t.problems.make : t.problems.linkThem}
+          {existing === null ? t.problems.make : t.problems.linkThem}
         </Button>
         <Button variant="default" onClick={close}>
           {t.common.cancel}

@@ -27,7 +27,7 @@ import classes from './RecordPage.module.css';
 
 interface RecordPageProps {
   record: RecordView;
-  /** where Escape and the arrow lead */
+  /** the destination of Escape and the back button */
   back: Address;
   /** under the title */
   lead?: ReactNode;
@@ -36,7 +36,7 @@ interface RecordPageProps {
   sideTitle: string;
   /** fields listed on the right, in this order */
   properties?: readonly string[];
-  /** the history stands below; otherwise the page has it among its own */
+  /** shows the history at the bottom; false if the children render it */
   history?: boolean;
   children: (edits: RecordEdits) => ReactNode;
 }
@@ -45,7 +45,7 @@ export function fieldNamed(record: RecordView, name: string): FieldView | undefi
   return record.fields.find((field) => field.name === name);
 }
 
-/** A record as a page: its title and texts on the left, its properties on the right, its history below. */
+/** The layout of a record page: title and texts on the left, properties on the right, history below. */
 export function RecordPage({
   record,
   back,
@@ -63,8 +63,9 @@ export function RecordPage({
   const { detail } = useKind(record.kind);
   const title = fieldNamed(record, detail?.title ?? 'title');
   const may = detail?.may.edit !== false;
-  const left = lastAddressOf(back.to);
-  const goBack = () => void navigate(left === undefined ? { to: back.to, search: back.search ?? {} } : { href: left });
+  const lastListUrl = lastAddressOf(back.to);
+  const goBack = () =>
+    void navigate(lastListUrl === undefined ? { to: back.to, search: back.search ?? {} } : { href: lastListUrl });
   useShortcuts([{ keys: 'Escape', label: t.shortcuts.back, group: 'everywhere', run: goBack }]);
   useEffect(() => {
     setWindowTitle(`${record.title} · Holdfast`);

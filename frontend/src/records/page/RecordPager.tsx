@@ -5,16 +5,16 @@ import { type Neighbours, useNeighbours } from '@/state/listMemory';
 import { useShortcuts } from '@/state/shortcuts';
 import { usePathOf } from '../kinds';
 
-interface BesideProps {
+interface RecordPagerProps {
   record: { id: string; kind: string };
-  /** the list that it stands in when none has opened it */
+  /** the list to page through if the record was not opened from a list */
   usual: Pick<Neighbours, 'request' | 'kinds'>;
-  /** what its neighbours are called */
+  /** the labels of the two buttons */
   words: { previous: string; next: string };
 }
 
-/** Which of how many a record is in its list, with the ways to the previous and the next one. */
-export function Beside({ record, usual, words }: BesideProps) {
+/** Shows a record's position in its list, with buttons for the previous and next record. */
+export function Beside({ record, usual, words }: RecordPagerProps) {
   const navigate = useNavigate();
   const pathOf = usePathOf();
   const { before, after, place, total } = useNeighbours(record.id, usual);

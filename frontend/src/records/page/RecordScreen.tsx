@@ -31,7 +31,7 @@ import { OnSite } from '../visits/OnSite';
 import { Side } from './RecordSidebar';
 import { Tasks } from './Tasks';
 
-/** The page of a record of any kind, made of what the program says of the kind. */
+/** The generic record page, built from the kind's definition. */
 export function RecordScreen({ kind: name, id }: { kind: string; id: string }) {
   const query = useQuery(queries.detail(id));
   const kinds = useQuery(queries.kinds());
@@ -41,7 +41,9 @@ export function RecordScreen({ kind: name, id }: { kind: string; id: string }) {
       {() => (
         <Loaded query={query} screen>
           {(record) =>
-            kind.detail === undefined ? null : <Shown key={id} record={record} kind={kind} detail={kind.detail} />
+            kind.detail === undefined ? null : (
+              <LoadedRecordScreen key={id} record={record} kind={kind} detail={kind.detail} />
+            )
           }
         </Loaded>
       )}
@@ -49,16 +51,24 @@ export function RecordScreen({ kind: name, id }: { kind: string; id: string }) {
   );
 }
 
-/** What nobody may change here is shown as it is. */
-function asAllowed(record: RecordDetail, may: boolean): RecordDetail {
+/** Marks all fields as read-only unless the user may edit the record. */
+function applyEditPermission(record: RecordDetail, may: boolean): RecordDetail {
   return may ? record : { ...record, fields: record.fields.map((field) => ({ ...field, readOnly: true })) };
 }
 
-function Shown({ record: read, kind, detail }: { record: RecordDetail; kind: KnownKind; detail: KindDetail }) {
+function LoadedRecordScreen({
+  record: read,
+  kind,
+  detail,
+}: {
+  record: RecordDetail;
+  kind: KnownKind;
+  detail: KindDetail;
+}) {
   const t = useText();
   const may = detail.may.edit;
   const apart = kind.apart ?? [];
-  const record = asAllowed(read, may);
+  const record = applyEditPermission(read, may);
   const edits = useRecordEdits(record.id);
   const [begun, setBegun] = useState<readonly string[]>([]);
   const [writing, setWriting] = useState({ kind: 'note' as ComposerKind, round: 0, signal: 0 });
@@ -69,9 +79,9 @@ function Shown({ record: read, kind, detail }: { record: RecordDetail; kind: Kno
     kind.shows,
   );
   const has = (name: string) => detail.fields.some((field) => field.name === name);
-  const discussed = has('notes');
-  // Only where somebody called there is somebody to reply to.
-  const answered = has('replies') && has('caller');
+  const hasNotes = has('notes');
+  // Replies need a requester to receive them.
+  const canReply = has('replies') && has('caller');
   const write = (next: ComposerKind) => {
     setWriting((now) => ({ ...now, kind: next, signal: now.signal + 1 }));
   };
@@ -80,30 +90,30 @@ function Shown({ record: read, kind, detail }: { record: RecordDetail; kind: Kno
     setWriting((now) => ({ kind: 'note', round: now.round + 1, signal: now.signal + 1 }));
   };
   useSeenMention(record);
-  const say = (said: ComposerKind, { item, ...value }: NewEntry, along: readonly ChangeWish[]) =>
+  const saveEntry = (entryKind: ComposerKind, { item, ...value }: NewEntry, along: readonly ChangeWish[]) =>
     api.edit(record.id, {
-      action: said,
-      changes: [{ op: 'append', field: said === 'reply' ? 'replies' : 'notes', item, value }, ...along],
+      action: entryKind,
+      changes: [{ op: 'append', field: entryKind === 'reply' ? 'replies' : 'notes', item, value }, ...along],
     });
-  const own = (keys: string, label: string, run: () => void) => ({ keys, label, group: 'ticket' as const, run });
+  const shortcut = (keys: string, label: string, run: () => void) => ({ keys, label, group: 'ticket' as const, run });
   useShortcuts([
-    ...(answered && may
+    ...(canReply && may
       ? [
-          own('r', t.shortcuts.reply, () => {
+          shortcut('r', t.shortcuts.reply, () => {
             write('reply');
           }),
         ]
       : []),
-    ...(discussed && may
+    ...(hasNotes && may
       ? [
-          own('n', t.shortcuts.note, () => {
+          shortcut('n', t.shortcuts.note, () => {
             write('note');
           }),
         ]
       : []),
     ...(record.next.length > 0
       ? [
-          own('s', t.shortcuts.status, () => {
+          shortcut('s', t.shortcuts.status, () => {
             setStatusOpen(true);
           }),
         ]
@@ -118,8 +128,8 @@ function Shown({ record: read, kind, detail }: { record: RecordDetail; kind: Kno
       record={record}
       back={kind.list}
       sideTitle={t.record.properties}
-      history={!discussed}
-      lead={<Opened record={record} />}
+      history={!hasNotes}
+      lead={<CreationInfo record={record} />}
       side={
         <Side
           record={record}
@@ -187,7 +197,7 @@ function Shown({ record: read, kind, detail }: { record: RecordDetail; kind: Kno
           )}
           {record.kind === 'task' && <OnSite record={record} />}
           {has('attachments') && <Attachments id={record.id} />}
-          {discussed && (
+          {hasNotes && (
             <>
               <Tabs defaultValue="conversation">
                 <Tabs.List mb="sm">
@@ -195,7 +205,7 @@ function Shown({ record: read, kind, detail }: { record: RecordDetail; kind: Kno
                   <Tabs.Tab value="history">{t.ticket.history}</Tabs.Tab>
                 </Tabs.List>
                 <Tabs.Panel value="conversation">
-                  <Conversation id={record.id} entries={record.conversation} answered={answered} />
+                  <Conversation id={record.id} entries={record.conversation} answered={canReply} />
                 </Tabs.Panel>
                 <Tabs.Panel value="history">
                   <History id={record.id} />
@@ -206,8 +216,8 @@ function Shown({ record: read, kind, detail }: { record: RecordDetail; kind: Kno
                   key={`${writing.kind}-${String(writing.round)}`}
                   id={record.id}
                   kind={writing.kind}
-                  {...(answered ? { onKind: write } : {})}
-                  say={say}
+                  {...(canReply ? { onKind: write } : {})}
+                  say={saveEntry}
                   takesFiles={has('attachments')}
                   focusSignal={writing.signal}
                 />
@@ -220,11 +230,11 @@ function Shown({ record: read, kind, detail }: { record: RecordDetail; kind: Kno
   );
 }
 
-/** Who wrote it down and when, and what it may be a duplicate of. */
-function Opened({ record }: { record: RecordDetail }) {
+/** Shows who created the record and when, and its possible duplicates. */
+function CreationInfo({ record }: { record: RecordDetail }) {
   const t = useText();
-  const brought = record.fields.some((field) => field.name === 'source' && field.value !== null);
-  const openedBy = record.createdBy?.title ?? (brought ? '' : t.common.system);
+  const isImported = record.fields.some((field) => field.name === 'source' && field.value !== null);
+  const openedBy = record.createdBy?.title ?? (isImported ? '' : t.common.system);
   return (
     <div className={classes.opened}>
       <span>{openedBy === '' ? t.ticket.createdElsewhere : t.ticket.createdBy(openedBy)}</span>

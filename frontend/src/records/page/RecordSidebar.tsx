@@ -19,22 +19,22 @@ import { StatusControl } from '../workflow/StatusControl';
 import { isEmpty } from './groupFields';
 import classes from './record.module.css';
 
-interface SideProps {
+interface RecordSidebarProps {
   record: RecordDetail;
   kind: KindDetail;
   edits: RecordEdits;
   people: readonly FieldView[];
   facts: readonly FieldView[];
-  /** shown when somebody asks for them */
+  /** fields that appear when the sidebar is expanded */
   more: readonly FieldView[];
   statusOpen: boolean;
   setStatusOpen: (open: boolean) => void;
 }
 
-/** The right side of a record: its state with the ways on, its priority, who has to do with it, and its other fields. */
-export function Side({ record, kind, edits, people, facts, more, statusOpen, setStatusOpen }: SideProps) {
+/** The sidebar of a record page: state and transitions, priority, people and other fields. */
+export function Side({ record, kind, edits, people, facts, more, statusOpen, setStatusOpen }: RecordSidebarProps) {
   const t = useText();
-  const [unfolded, setUnfolded] = useState(false);
+  const [expanded, setExpanded] = useState(false);
   const mayOverride = useMay(`${kind.name}.override`);
   const state = record.fields.find((field) => field.rule === 'state');
   const phase = kind.states.find((one) => one.key === state?.value)?.phase ?? '';
@@ -58,7 +58,7 @@ export function Side({ record, kind, edits, people, facts, more, statusOpen, set
       {facts.length + more.length > 0 && (
         <Group title={t.record.facts}>
           {facts.map(property)}
-          {unfolded && more.map(property)}
+          {expanded && more.map(property)}
           {more.length > 0 && (
             <Button
               variant="subtle"
@@ -66,12 +66,12 @@ export function Side({ record, kind, edits, people, facts, more, statusOpen, set
               size="compact-xs"
               mt={4}
               ml={-8}
-              aria-expanded={unfolded}
+              aria-expanded={expanded}
               onClick={() => {
-                setUnfolded(!unfolded);
+                setExpanded(!expanded);
               }}
             >
-              {unfolded ? t.ticket.fewer : t.ticket.more}
+              {expanded ? t.ticket.fewer : t.ticket.more}
             </Button>
           )}
         </Group>
@@ -125,7 +125,7 @@ function State({ record, field, phase, edits, open, setOpen }: StateProps) {
   );
 }
 
-/** Leads to what a field names. Where that may be of any kind, the record itself says which. */
+/** Links to a referenced record. If its kind is not given, the record is fetched to find it. */
 function LinkTo({ id, kind, ...rest }: { id: string; kind: string; children?: ReactNode }) {
   const { data } = useQuery({ ...queries.basicRecord(id), enabled: kind === '' });
   return <RecordLink record={{ id, kind: kind === '' ? (data?.kind ?? '') : kind, title: '' }} {...rest} />;

@@ -27,7 +27,7 @@ const failed = 'failed';
 
 export const isOver = ({ statusPhase }: TaskView): boolean => statusPhase === 'closed' || statusPhase === 'resolved';
 
-/** Ticks a task off, or takes that back. It is read first, so that undoing knows how it was. */
+/** Completes or reopens a task. The task is fetched first, so that undo knows its previous state. */
 export async function tick(client: QueryClient, one: Pick<TaskView, 'id' | 'status'>): Promise<void> {
   try {
     await client.fetchQuery(queries.detail(one.id));
@@ -41,15 +41,15 @@ export async function tick(client: QueryClient, one: Pick<TaskView, 'id' | 'stat
 
 interface TasksProps {
   record: RecordView;
-  /** this person may change them */
+  /** the user may edit the tasks */
   may: boolean;
-  /** the ids of the tickets that were merged into it, whose tasks come and go with them */
+  /** the IDs of the tickets merged into this record, whose tasks are listed while they are merged */
   merged?: readonly string[];
-  /** they are being worked through, and each can fail */
+  /** shows the tasks as a checklist in which each can be marked as failed */
   checklist?: boolean;
 }
 
-/** What has to be done for a record, in order: typed and ticked off in place. */
+/** Lists a record's tasks in order, with inline creation and completion. */
 export function Tasks({ record, may, merged = [], checklist = false }: TasksProps) {
   const t = useText();
   const client = useQueryClient();
@@ -58,7 +58,7 @@ export function Tasks({ record, may, merged = [], checklist = false }: TasksProp
   const changeable = may && !record.archived && detail?.may.create === true;
   const tasks = data?.tasks ?? [];
   if (data === undefined || (tasks.length === 0 && !changeable)) return null;
-  // Only tasks of the same ticket have an order among themselves.
+  // Tasks can only be reordered within the same ticket.
   const sibling = (of: TaskView, at: number) => (tasks[at]?.on?.id === of.on?.id ? tasks[at]?.id : undefined);
   const move = async (moved: string, before: string | undefined) => {
     try {
@@ -78,7 +78,7 @@ export function Tasks({ record, may, merged = [], checklist = false }: TasksProp
           {tasks.map((one, i) => (
             <Fragment key={one.id}>
               {one.part !== '' && one.part !== tasks[i - 1]?.part && <li className={classes.part}>{one.part}</li>}
-              <Line
+              <TaskRow
                 task={one}
                 may={changeable}
                 checklist={checklist}
@@ -94,7 +94,7 @@ export function Tasks({ record, may, merged = [], checklist = false }: TasksProp
   );
 }
 
-interface LineProps {
+interface TaskRowProps {
   task: TaskView;
   may: boolean;
   checklist: boolean;
@@ -102,21 +102,21 @@ interface LineProps {
   down: (() => void) | undefined;
 }
 
-function Line({ task: one, may, checklist, up, down }: LineProps) {
+function TaskRow({ task: one, may, checklist, up, down }: TaskRowProps) {
   const t = useText();
   const now = useNow();
   const language = useLanguage();
   const client = useQueryClient();
   const [open, setOpen] = useState(false);
   const due = parseInstant(one.dueOn);
-  const over = isOver(one);
+  const finished = isOver(one);
   const who = [one.assignee?.title, one.team?.title].filter(Boolean).join(' · ');
   return (
-    <li className={over ? classes.over : one.status === 'waiting' ? classes.waiting : undefined}>
+    <li className={finished ? classes.over : one.status === 'waiting' ? classes.waiting : undefined}>
       <div className={classes.line}>
         <Checkbox
           size="xs"
-          checked={over}
+          checked={finished}
           disabled={!may || one.status === 'waiting'}
           aria-label={t.tasks.done(one.title)}
           onChange={() => void tick(client, one)}
@@ -125,24 +125,24 @@ function Line({ task: one, may, checklist, up, down }: LineProps) {
         {one.on !== undefined && <span className="muted">{one.on.number ?? one.on.title}</span>}
         {one.pending && <PendingDot />}
         {one.status === failed && <span className={classes.late}>{t.tasks.failedMark}</span>}
-        {one.compulsory && !over && (
+        {one.compulsory && !finished && (
           <span className={classes.compulsory} title={t.tasks.compulsoryHint}>
             {t.tasks.compulsory}
           </span>
         )}
-        {!over && one.after.length > 0 && <span className={classes.after}>{t.tasks.after(one.after)}</span>}
-        {who !== '' && !over && <span className="muted">{who}</span>}
-        {over && one.steppedAt !== null && (
+        {!finished && one.after.length > 0 && <span className={classes.after}>{t.tasks.after(one.after)}</span>}
+        {who !== '' && !finished && <span className="muted">{who}</span>}
+        {finished && one.steppedAt !== null && (
           <span className="muted">{t.tasks.by(dateOrTime(new Date(one.steppedAt), language), one.steppedBy)}</span>
         )}
-        {due !== null && !over && (
+        {due !== null && !finished && (
           <span className={due < now ? classes.late : 'muted'}>
             <Ago at={one.dueOn} />
           </span>
         )}
         {may && (
           <>
-            {checklist && one.status === 'open' && <Fail id={one.id} />}
+            {checklist && one.status === 'open' && <FailTaskButton id={one.id} />}
             <ActionIcon
               size={22}
               aria-label={t.tasks.details(one.title)}
@@ -162,31 +162,31 @@ function Line({ task: one, may, checklist, up, down }: LineProps) {
           </>
         )}
       </div>
-      {open && <Details id={one.id} />}
+      {open && <TaskDetails id={one.id} />}
     </li>
   );
 }
 
-const asked = ['assignee', 'team', 'due_on', 'task_part', 'task_compulsory'];
+const detailFields = ['assignee', 'team', 'due_on', 'task_part', 'task_compulsory'];
 
-/** Who does a task and until when, and that it went wrong. */
-function Details({ id }: { id: string }) {
+/** Edits a task's assignment and due date, and can mark it as failed. */
+function TaskDetails({ id }: { id: string }) {
   const { data } = useQuery(queries.detail(id));
   const edits = useRecordEdits(id);
   if (data === undefined) return null;
   return (
     <div className={classes.fields}>
-      {asked.flatMap((name) =>
+      {detailFields.flatMap((name) =>
         data.fields
           .filter((field) => field.name === name)
           .map((field) => <Property key={name} recordId={id} kind={data.kind} field={field} edits={edits} />),
       )}
-      {data.next.some((step) => step.to === failed) && <Fail id={id} />}
+      {data.next.some((step) => step.to === failed) && <FailTaskButton id={id} />}
     </div>
   );
 }
 
-function Fail({ id }: { id: string }) {
+function FailTaskButton({ id }: { id: string }) {
   const t = useText();
   const edits = useRecordEdits(id);
   return (
@@ -201,17 +201,17 @@ function Fail({ id }: { id: string }) {
   );
 }
 
-const noLine = { id: '', title: '' };
+const emptyTaskDraft = { id: '', title: '' };
 
-const isLine = (value: unknown): value is { id: string; title: string } =>
+const isTaskDraft = (value: unknown): value is { id: string; title: string } =>
   typeof value === 'object' && value !== null && 'id' in value && 'title' in value && typeof value.title === 'string';
 
-/** The line in which a task is typed. Its id is made with the first letter, so that sending it again after an error makes one task. */
+/** The input for a new task. The ID is generated on the first keystroke, so that a retry does not create a duplicate. */
 function NewTask({ record }: { record: RecordView }) {
   const t = useText();
   const client = useQueryClient();
   const box = useRef<HTMLInputElement>(null);
-  const [line, setLine] = useDraft(`${record.id}/task`, noLine, isLine);
+  const [line, setLine] = useDraft(`${record.id}/task`, emptyTaskDraft, isTaskDraft);
   const busy = useRef(false);
   useShortcuts([
     {
@@ -227,7 +227,7 @@ function NewTask({ record }: { record: RecordView }) {
     try {
       const site = record.site === undefined || record.site === '' ? {} : { site: record.site };
       await api.create(task, { id: line.id, ...site, fields: { title: line.title.trim(), task_for: record.id } });
-      setLine(noLine);
+      setLine(emptyTaskDraft);
       await client.invalidateQueries({ queryKey: keys.listOf(task) });
     } catch (error) {
       toastError(error);
@@ -257,7 +257,7 @@ function NewTask({ record }: { record: RecordView }) {
       onKeyDown={onKeyDown}
       onChange={(event) => {
         const title = event.currentTarget.value;
-        setLine(title === '' ? noLine : { id: line.id === '' ? newId() : line.id, title });
+        setLine(title === '' ? emptyTaskDraft : { id: line.id === '' ? newId() : line.id, title });
       }}
     />
   );

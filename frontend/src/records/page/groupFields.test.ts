@@ -57,15 +57,18 @@ const problem: KindDetail = {
   traits: ['prioritised'],
 };
 
-const held = (name: string, value: string | null = null) => {
+const fieldWithValue = (name: string, value: string | null = null) => {
   const { type, rule, readOnly } = problem.fields.find((one) => one.name === name) ?? defined(name);
   return field(name, { type, rule, readOnly, value });
 };
 const names = (fields: readonly { name: string }[]) => fields.map((one) => one.name);
 
-it('shows of a record what it says and what matters, and folds the rest', () => {
+it('shows filled and key fields and collapses the rest', () => {
   const groups = groupFields(
-    [...problem.fields.map((one) => held(one.name)).filter((one) => one.name !== 'fix'), held('fix', 'New pump')],
+    [
+      ...problem.fields.map((one) => fieldWithValue(one.name)).filter((one) => one.name !== 'fix'),
+      fieldWithValue('fix', 'New pump'),
+    ],
     problem,
   );
   expect(names(groups.texts)).toEqual(['description', 'fix']);
@@ -75,7 +78,7 @@ it('shows of a record what it says and what matters, and folds the rest', () => 
   expect(names(groups.more)).toEqual(['resolution_code', 'hold_reason', 'vendor', 'contract']);
 });
 
-it('shows what a choice asks for at once, and who watches', () => {
+it('shows applicable conditional fields and watchers without expanding', () => {
   const disk = defined('own_disk', { shownWhen: [{ field: 'class', values: ['laptop'] }] });
   const watchers = defined('watchers', { type: 'ref', rule: 'set', target: 'person' });
   const asset: KindDetail = { ...problem, fields: [...problem.fields, defined('class'), disk, watchers] };
@@ -87,7 +90,7 @@ it('shows what a choice asks for at once, and who watches', () => {
   expect(formFields(asset).first).toContain('own_disk');
 });
 
-it('asks for a new one by what it needs, and leaves to later steps what they ask for', () => {
+it('puts key fields first in the form and collapses those for later transitions', () => {
   expect(formFields(problem)).toEqual({
     first: ['title', 'description', 'impact', 'owner'],
     more: ['cause', 'fix', 'resolution_code', 'vendor', 'contract'],

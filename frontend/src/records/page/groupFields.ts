@@ -3,15 +3,15 @@ import type { Values } from '@/bridge/types';
 import { isAskedWith } from '../fields/fieldConditions';
 import { mattering } from '../form/formFields';
 
-/** The fields of a record by where they stand on its page. */
+/** A record's fields, grouped by their position on the page. */
 export interface GroupedFields {
-  /** long texts, for the middle */
+  /** long texts for the main column */
   texts: FieldView[];
-  /** long texts that nobody has written yet */
+  /** empty long texts */
   unwritten: FieldView[];
   people: FieldView[];
   facts: FieldView[];
-  /** what is empty and matters less */
+  /** empty, less important fields */
   more: FieldView[];
 }
 
@@ -19,14 +19,14 @@ export function isEmpty({ value }: Pick<FieldView, 'value'>): boolean {
   return value === null || value === '' || value === 0 || (Array.isArray(value) && value.length === 0);
 }
 
-/** Who is meant by a reference to one of these is a matter of people. */
+/** References to these kinds are listed under "People". */
 const peopleKinds: readonly string[] = ['person', 'team'];
 
-/** What follows from impact and urgency is shown with the reason for it. */
+/** The priority and its override reason have their own control. */
 const priorityFields: readonly string[] = ['priority', 'priority_reason'];
 
-/** What the page shows in its own way: the title, the number, the state, and what lists hold. */
-function isElsewhere(field: FieldView, kind: KindDetail): boolean {
+/** Reports whether the page has a dedicated control for a field, such as the title, number, state or a list. */
+function hasDedicatedControl(field: FieldView, kind: KindDetail): boolean {
   if (
     field.name === kind.title ||
     ['entry', 'link'].includes(field.type) ||
@@ -36,21 +36,19 @@ function isElsewhere(field: FieldView, kind: KindDetail): boolean {
   return kind.traits.includes('prioritised') && priorityFields.includes(field.name);
 }
 
-/**
- * Puts the fields into groups, each in the order of the kind's definition. An empty one is shown where it matters.
- */
+/** Groups a record's fields, keeping the order of the kind's definition. Empty fields are collapsed unless they are key fields. */
 export function groupFields(
   fields: readonly FieldView[],
   kind: KindDetail,
   shows: readonly string[] = [],
 ): GroupedFields {
-  const matters = mattering(kind);
+  const isKeyField = mattering(kind);
   const values: Values = Object.fromEntries(fields.map(({ name, value }) => [name, value]));
   const groups: GroupedFields = { texts: [], unwritten: [], people: [], facts: [], more: [] };
   for (const field of fields) {
     const defined = kind.fields.find((one) => one.name === field.name);
     const fixed = field.readOnly === true || defined?.readOnly === true;
-    if (isElsewhere(field, kind) || (fixed && isEmpty(field))) continue;
+    if (hasDedicatedControl(field, kind) || (fixed && isEmpty(field))) continue;
     if (isEmpty(field) && field.conflicts.length === 0 && !isAskedWith(defined?.shownWhen, values)) continue;
     if (field.type === 'markdown') {
       const first = groups.texts.length + groups.unwritten.length === 0;
@@ -58,7 +56,7 @@ export function groupFields(
       continue;
     }
     const shown =
-      defined !== undefined && (matters(defined) || field.name === 'watchers' || shows.includes(field.name));
+      defined !== undefined && (isKeyField(defined) || field.name === 'watchers' || shows.includes(field.name));
     if (isEmpty(field) && !shown && field.conflicts.length === 0) groups.more.push(field);
     else if (field.type === 'ref' && peopleKinds.includes(defined?.target ?? '')) groups.people.push(field);
     else groups.facts.push(field);

@@ -19,22 +19,22 @@ import { Empty, Loaded } from '@/ui/states';
 import { formFields } from '../form/formFields';
 import { RecordScreen } from './RecordScreen';
 
-interface OwnScreens {
-  /** what the list is called, where that is not what its records are */
+interface ScreenOverrides {
+  /** the list's title, if it differs from the kind's plural label */
   title?: Words;
   list?: ComponentType<ScreenProps>;
   page?: ComponentType<{ id: string }>;
   form?: ComponentType;
 }
 
-/** The screens that records of every kind have, at the addresses of one. A feature puts its own in place of those that it does otherwise. */
-export function recordScreens({ kind, list, page, form }: ShownKind, own: OwnScreens = {}): Screen[] {
+/** Returns the list, form and page routes of a kind. A feature can override each of the generic screens. */
+export function recordScreens({ kind, list, page, form }: ShownKind, own: ScreenOverrides = {}): Screen[] {
   const { page: Own, form: OwnForm } = own;
   return [
     { path: list.to, show: own.list ?? ((props) => <ListOf kind={kind} title={own.title} {...props} />) },
     ...(form === undefined
       ? []
-      : [{ path: form.to, show: () => (OwnForm === undefined ? <NewOf kind={kind} /> : <OwnForm />) }]),
+      : [{ path: form.to, show: () => (OwnForm === undefined ? <NewRecordScreen kind={kind} /> : <OwnForm />) }]),
     {
       path: page,
       show: ({ params: { id = '' } }) => (Own === undefined ? <RecordScreen kind={kind} id={id} /> : <Own id={id} />),
@@ -42,49 +42,52 @@ export function recordScreens({ kind, list, page, form }: ShownKind, own: OwnScr
   ];
 }
 
-/** The same for all kinds that no feature shows. Whoever comes here with another one is led to where it is. */
+/** The routes for kinds that no feature registers. Registered kinds are redirected to their own routes. */
 export const otherScreens: Screen[] = [
   {
     path: '/records/$kind',
     show: (props) => (
-      <Other kind={props.params['kind']} elsewhere={(kind) => kind.list}>
+      <GenericKindRoute kind={props.params['kind']} elsewhere={(kind) => kind.list}>
         {(kind) => <ListOf kind={kind} {...props} />}
-      </Other>
+      </GenericKindRoute>
     ),
   },
   {
     path: '/records/$kind/new',
     show: ({ params }) => (
-      <Other kind={params['kind']} elsewhere={(kind) => kind.form ?? kind.list}>
-        {(kind) => <NewOf kind={kind} />}
-      </Other>
+      <GenericKindRoute kind={params['kind']} elsewhere={(kind) => kind.form ?? kind.list}>
+        {(kind) => <NewRecordScreen kind={kind} />}
+      </GenericKindRoute>
     ),
   },
   {
     path: '/records/$kind/$id',
     show: ({ params }) => (
-      <Other kind={params['kind']} elsewhere={(kind) => ({ to: kind.page.replace('$id', params['id'] ?? '') })}>
+      <GenericKindRoute
+        kind={params['kind']}
+        elsewhere={(kind) => ({ to: kind.page.replace('$id', params['id'] ?? '') })}
+      >
         {(kind) => <RecordScreen kind={kind} id={params['id'] ?? ''} />}
-      </Other>
+      </GenericKindRoute>
     ),
   },
 ];
 
-interface OtherProps {
+interface GenericKindRouteProps {
   kind: string | undefined;
   elsewhere: (kind: ShownKind) => ShownKind['list'];
   children: (kind: string) => ReactNode;
 }
 
-function Other({ kind: name = '', elsewhere, children }: OtherProps) {
+function GenericKindRoute({ kind: name = '', elsewhere, children }: GenericKindRouteProps) {
   const kind = useKind(name);
   if (kind.plain) return children(name);
   const { to, search = {} } = elsewhere(kind);
   return <Navigate to={to} search={search} replace />;
 }
 
-/** Shows something once the program has said what it knows of a kind. */
-function Known({
+/** Renders its children once the kind's definition has loaded. */
+function WithKindDefinition({
   kind: name,
   children,
 }: {
@@ -109,12 +112,16 @@ function Known({
 
 type ListProps = Pick<ScreenProps, 'search' | 'setSearch'> & { title?: Words | undefined };
 
-/** The list of a kind, at the address that it has. */
+/** The generic list screen of a kind. */
 export function ListOf({ kind: name, ...address }: ListProps & { kind: string }) {
-  return <Known kind={name}>{(kind, detail) => <KnownList kind={kind} detail={detail} {...address} />}</Known>;
+  return (
+    <WithKindDefinition kind={name}>
+      {(kind, detail) => <LoadedKindList kind={kind} detail={detail} {...address} />}
+    </WithKindDefinition>
+  );
 }
 
-function KnownList({
+function LoadedKindList({
   kind,
   detail,
   title = kind.many,
@@ -124,7 +131,7 @@ function KnownList({
   const language = useLanguage();
   const navigate = useNavigate();
   const { form, list, start = usualStart } = kind;
-  const listing = useMemo(() => listingOf(kind, detail, language), [kind, detail, language]);
+  const listing = useMemo(() => buildListDefinition(kind, detail, language), [kind, detail, language]);
   return (
     <RecordsScreen
       title={title[language]}
@@ -140,8 +147,8 @@ function KnownList({
   );
 }
 
-/** What a feature says of a list, with the words that follow from what its kind is called. */
-function listingOf(kind: KnownKind, detail: KindDetail, language: Language): Listing {
+/** Builds a list definition from a kind's configuration and labels. */
+function buildListDefinition(kind: KnownKind, detail: KindDetail, language: Language): Listing {
   const { columns, empty, list, start, byState, filters, beside, head, card } = kind;
   return {
     kinds: [kind.kind],
@@ -161,13 +168,13 @@ function listingOf(kind: KnownKind, detail: KindDetail, language: Language): Lis
   };
 }
 
-function NewOf({ kind: name }: { kind: string }) {
+function NewRecordScreen({ kind: name }: { kind: string }) {
   const t = useText();
   const language = useLanguage();
   const navigate = useNavigate();
   const pathOf = usePathOf();
   return (
-    <Known kind={name}>
+    <WithKindDefinition kind={name}>
       {(kind, detail) => {
         const { apart = [], asks, initial = {}, paired = [] } = kind;
         const asked = { ...detail, fields: detail.fields.filter(({ name }) => !apart.includes(name)) };
@@ -196,6 +203,6 @@ function NewOf({ kind: name }: { kind: string }) {
           </Page>
         );
       }}
-    </Known>
+    </WithKindDefinition>
   );
 }

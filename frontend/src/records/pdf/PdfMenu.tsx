@@ -9,7 +9,7 @@ import { numberOf } from '../links';
 import { readerOf } from './readerLocale';
 import { savePaper } from './savePdf';
 
-/** A record on paper: as a PDF to hand over, with internal notes for colleagues, or from the printer. */
+/** A menu to save a record as a PDF, with or without internal notes, or to print it. */
 export function PaperMenu({ record }: { record: RecordView }) {
   const t = useText();
   const language = useLanguage();
@@ -22,12 +22,12 @@ export function PaperMenu({ record }: { record: RecordView }) {
     window.print();
   };
   const discussed = detail?.traits.includes('discussed') === true;
-  const ways = [
+  const actions = [
     { label: t.papers.save, run: () => save(false) },
     ...(discussed ? [{ label: t.papers.withNotes, run: () => save(true) }] : []),
     { label: t.shortcuts.print, run: print },
   ];
-  useShortcuts(ways.map(({ label, run }) => ({ keys: '', label, group: 'ticket', run })));
+  useShortcuts(actions.map(({ label, run }) => ({ keys: '', label, group: 'ticket', run })));
   return (
     <Menu position="bottom-end">
       <Menu.Target>
@@ -38,7 +38,7 @@ export function PaperMenu({ record }: { record: RecordView }) {
         </Tooltip>
       </Menu.Target>
       <Menu.Dropdown>
-        {ways.map(({ label, run }) => (
+        {actions.map(({ label, run }) => (
           <Menu.Item key={label} onClick={run}>
             {label}
           </Menu.Item>

@@ -2,7 +2,7 @@ import type { KindDetail } from '@/bridge/api.gen';
 import { type Catalogue, fieldLabel, type Language } from '@/lib/i18n';
 import { siteZone } from '@/lib/zone';
 
-/** Who reads a document. The words are pairs of what the program and the screen call something. */
+/** The locale in which the server renders a document. `words` holds translations as "server term=displayed term". */
 export interface Reader {
   [name: string]: string | string[];
   language: Language;
@@ -10,7 +10,7 @@ export interface Reader {
   words: string[];
 }
 
-/** Says to the program how the person who asks for a document reads: the language, the zone of the times, and what the screen calls the things of a kind. */
+/** Builds the locale for a document request: the language, the time zone and the translated labels of a kind. */
 export function readerOf(t: Catalogue, language: Language, kind?: KindDetail, name = ''): Reader {
   const words = new Map<string, string>([
     ['true', t.common.yes],

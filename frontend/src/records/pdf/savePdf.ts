@@ -2,17 +2,17 @@ import { saveDownloads } from '@/bridge/window';
 import type { Catalogue } from '@/lib/i18n';
 import { toast, toastError } from '@/state/toasts';
 
-/** Characters that no system takes in the name of a file. */
-const notInNames = /[<>:"/\\|?*~]/g;
+/** Characters that are not portable in file names. */
+const invalidFileNameChars = /[<>:"/\\|?*~]/g;
 
-/** Saves a document that the program writes. */
+/** Saves a document that the server generates, a PDF by default. */
 export async function savePaper(
   t: Catalogue,
   name: string,
   address: string,
   as: 'pdf' | 'html' | 'xlsx' | 'csv' | 'zip' = 'pdf',
 ): Promise<void> {
-  const file = `${name.replace(notInNames, ' ').replace(/\s+/g, ' ').trim()}.${as}`;
+  const file = `${name.replace(invalidFileNameChars, ' ').replace(/\s+/g, ' ').trim()}.${as}`;
   try {
     const where = await saveDownloads(
       { title: as === 'pdf' ? t.papers.save : t.common.save, name: file, kind: as.toUpperCase(), extensions: [as] },

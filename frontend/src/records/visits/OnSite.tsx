@@ -10,13 +10,13 @@ import { Section } from '@/ui/page';
 import { minutesText, nextStep } from './steps';
 import { useVisitStep } from './useVisit';
 
-/** Who was there for a record and for how long, with the next step of this person's visit by one key. Nothing is shown before somebody went there. */
+/** Summarises a record's on-site visits, with a shortcut for the next step of the user's visit. Renders nothing until there is a visit. */
 export function OnSite({ record }: { record: RecordView }) {
   const t = useText();
   const { data } = useQuery(queries.visits(record.id));
   const mine = data?.job.visit ?? null;
-  const take = useVisitStep(record, mine);
-  useShortcuts([{ keys: 'v', label: t.visits.step, group: 'ticket', run: () => void take(nextStep(mine)) }]);
+  const recordStep = useVisitStep(record, mine);
+  useShortcuts([{ keys: 'v', label: t.visits.step, group: 'ticket', run: () => void recordStep(nextStep(mine)) }]);
   if (data === undefined || data.visits.length === 0) return null;
   const sums = [
     [t.visits.travel, minutesText(data.travel)],

@@ -18,7 +18,7 @@ const visit = (times: Partial<Pick<VisitView, 'setOff' | 'arrived' | 'left'>>): 
 });
 const at = '2026-12-14T09:00:00Z';
 
-it('goes from travel over arrival to the end, and then begins anew', () => {
+it('goes from departure to arrival to leaving, then starts a new visit', () => {
   expect(nextStep(null)).toBe('set_off_at');
   expect(nextStep(visit({ setOff: at }))).toBe('arrived_at');
   expect(nextStep(visit({ arrived: at }))).toBe('left_at');
@@ -26,6 +26,6 @@ it('goes from travel over arrival to the end, and then begins anew', () => {
   expect([null, visit({ setOff: at }), visit({ left: at })].map(isUnderWay)).toEqual([false, true, false]);
 });
 
-it('says minutes as people do', () => {
+it('formats minutes as hours and minutes', () => {
   expect([0, 25, 60, 65].map(minutesText)).toEqual(['', '25 min', '1 h', '1 h 5 min']);
 });

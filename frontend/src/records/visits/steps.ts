@@ -1,9 +1,9 @@
 import type { VisitView } from '@/bridge/api.gen';
 
-/** The fields of a visit that a touch fills with the time that it is. */
+/** The timestamp fields of a visit, which a button sets to the current time. */
 export type VisitStep = 'set_off_at' | 'arrived_at' | 'left_at';
 
-/** What comes next for a technician; after the end, another visit. */
+/** Returns a technician's next step. After a visit has ended, that is the start of a new one. */
 export function nextStep(visit: VisitView | null): VisitStep {
   if (visit === null || visit.left !== null) return 'set_off_at';
   return visit.arrived === null ? 'arrived_at' : 'left_at';
@@ -11,7 +11,7 @@ export function nextStep(visit: VisitView | null): VisitStep {
 
 export const isUnderWay = (visit: VisitView | null): boolean => visit !== null && visit.left === null;
 
-/** "1 h 5 min"; nothing for no time. */
+/** Formats minutes like "1 h 5 min". Returns an empty string for zero. */
 export function minutesText(minutes: number): string {
   if (minutes === 0) return '';
   const [hours, rest] = [Math.floor(minutes / 60), minutes % 60];

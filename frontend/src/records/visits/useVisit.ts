@@ -18,13 +18,13 @@ interface JobRecord {
   site?: string | undefined;
 }
 
-/** Notes a step of this person's visit with the time that it is. A step after the end, or before anything, begins another visit. */
+/** Returns a function that records a step of the user's visit at the current time. If no visit is in progress, it creates one. */
 export function useVisitStep(job: JobRecord, visit: VisitView | null): (step: VisitStep) => Promise<void> {
   const client = useQueryClient();
   const me = useMyself();
   const busy = useRef(false);
   return async (step) => {
-    if (busy.current) return; // a second touch of the same button is none of the next step
+    if (busy.current) return; // a double tap must not trigger the next step
     busy.current = true;
     const now = new Date().toISOString();
     try {

@@ -5,7 +5,10 @@ import { isAskedWith } from '../fields/fieldConditions';
 import classes from './LinkedIncidentsNotice.module.css';
 import { numberOf } from '../links';
 
-/** What becomes of a problem's open incidents once it is fixed, before it is: whose callers will read the resolution, and which ones somebody goes on with. */
+/**
+ * Previews what resolving a problem does to its open incidents: which are resolved with it, whose requesters will read the resolution, and
+ * which stay open.
+ */
 export function FreedIncidents({ freed, values }: { freed: Freed; values: Values }) {
   const t = useText();
   if (!isAskedWith(freed.when, values)) return null;

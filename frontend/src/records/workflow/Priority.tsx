@@ -13,7 +13,7 @@ interface PriorityProps {
   edits: RecordEdits;
 }
 
-/** The priority that follows from impact and urgency, and the way to choose another one with a reason. */
+/** Shows the priority derived from impact and urgency, with a button to override it with a reason. */
 export function Priority({
   record,
   priority,
@@ -21,14 +21,14 @@ export function Priority({
   edits,
 }: PriorityProps & {
   priority: PriorityView;
-  /** this person may choose another one, and the record is not closed */
+  /** the user may override the priority and the record is not closed */
   may: boolean;
 }) {
   const t = useText();
   const [open, setOpen] = useState(false);
-  const shown = record.fields.find((field) => field.name === 'priority');
+  const priorityField = record.fields.find((field) => field.name === 'priority');
   const reason = record.fields.find((field) => field.name === 'priority_reason');
-  const changeable = may && shown !== undefined && reason !== undefined;
+  const changeable = may && priorityField !== undefined && reason !== undefined;
   useShortcuts(
     changeable
       ? [
@@ -43,7 +43,7 @@ export function Priority({
         ]
       : [],
   );
-  const giveUp = () => {
+  const removeOverride = () => {
     if (reason !== undefined)
       void edits.save('override', [{ op: 'set', field: reason.name, value: '', seen: reason.seen }]);
   };
@@ -74,19 +74,19 @@ export function Priority({
             {t.ticket.priorityChoose}
           </Button>
           {priority.overridden && (
-            <Button variant="subtle" color="gray" size="compact-xs" onClick={giveUp}>
+            <Button variant="subtle" color="gray" size="compact-xs" onClick={removeOverride}>
               {t.ticket.priorityGiveUp}
             </Button>
           )}
         </Group>
       )}
-      {open && shown !== undefined && reason !== undefined && (
+      {open && priorityField !== undefined && reason !== undefined && (
         <ReasonedForm
           title={t.ticket.priorityChoose}
           action="override"
           record={record}
           edits={edits}
-          shown={shown}
+          shown={priorityField}
           reason={reason}
           close={() => {
             setOpen(false);

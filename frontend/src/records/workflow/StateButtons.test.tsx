@@ -26,17 +26,17 @@ function Service({ next }: { next: Step[] }) {
 }
 
 async function open(next: Step[]) {
-  const asked = program({ 'POST /records/r1/changes': record([stage]) });
+  const requests = program({ 'POST /records/r1/changes': record([stage]) });
   await show(<Service next={next} />);
-  return () => asked.filter((one) => one.method === 'POST').length;
+  return () => requests.filter((one) => one.method === 'POST').length;
 }
 
-it('takes one step for a double click, and for two quick ones', async () => {
-  const steps = await open([step('pipeline', 'Back to the pipeline')]);
+it('makes one transition for a double click or two quick clicks', async () => {
+  const transitionCount = await open([step('pipeline', 'Back to the pipeline')]);
   const button = screen.getByRole('button', { name: 'Back to the pipeline' });
   await userEvent.dblClick(button);
   await waitFor(() => {
-    expect(steps()).toBe(1);
+    expect(transitionCount()).toBe(1);
   });
   await waitFor(() => {
     expect(button).toBeEnabled();
@@ -46,33 +46,33 @@ it('takes one step for a double click, and for two quick ones', async () => {
   await waitFor(() => {
     expect(button).toBeEnabled();
   });
-  expect(steps()).toBe(2);
+  expect(transitionCount()).toBe(2);
 });
 
-it('asks before something is retired, which is never the main button', async () => {
-  const steps = await open([step('retired', 'Retire'), step('pipeline', 'Back to the pipeline')]);
+it('confirms retiring and never makes it the primary button', async () => {
+  const transitionCount = await open([step('retired', 'Retire'), step('pipeline', 'Back to the pipeline')]);
   const retire = screen.getByRole('button', { name: 'Retire' });
   expect(retire).toHaveAttribute('data-variant', 'default');
   await userEvent.click(retire);
-  expect(steps()).toBe(0);
+  expect(transitionCount()).toBe(0);
   expect(screen.getByRole('group', { name: 'This takes it out of use for everyone.' })).toBeVisible();
   await userEvent.click(screen.getByRole('button', { name: 'Retire' }));
   await waitFor(() => {
-    expect(steps()).toBe(1);
+    expect(transitionCount()).toBe(1);
   });
 });
 
-it('takes one step for a double click in the form that it asks with', async () => {
+it('makes one transition for a double click in the transition form', async () => {
   const asking = step('live', 'Put live');
   asking.required = [{ name: 'provider', label: 'Provider', type: 'text' }] as unknown as Step['required'];
-  const steps = await open([asking]);
+  const transitionCount = await open([asking]);
   await userEvent.dblClick(screen.getByRole('button', { name: 'Put live' }));
   const dialog = await screen.findByRole('dialog');
   await userEvent.type(within(dialog).getByRole('textbox'), 'Acme');
-  expect(steps()).toBe(0);
+  expect(transitionCount()).toBe(0);
   await userEvent.dblClick(within(dialog).getByRole('button', { name: /live/i }));
   await waitFor(() => {
     expect(screen.queryByRole('dialog')).toBeNull();
   });
-  expect(steps()).toBe(1);
+  expect(transitionCount()).toBe(1);
 });

@@ -12,34 +12,37 @@ import classes from './StateButtons.module.css';
 import { asksFirst, TransitionForm } from './TransitionForm';
 import { isRepeated, useSteps } from './useTransitions';
 
-/** The state that takes something out of use; it is asked about, and never the main way on. */
+/** Retiring takes a record out of use, so it needs confirmation and is never the primary button. */
 const retired = 'retired';
 
 interface StateButtonsProps {
   record: RecordView;
   field: FieldView;
-  /** the ways on from the state */
+  /** the transitions from the current state */
   next: readonly Step[];
   edits: RecordEdits;
-  /** what the button to a state says */
+  /** returns the label of the button for a target state */
   label: (to: string, name: string) => string;
 }
 
-/** The state of a service or an article, with a button for each state that it may be moved to. */
+/** Shows the state of a service or article, with a button for each transition. */
 export function StateButtons({ record, field, next, edits, label }: StateButtonsProps) {
   const t = useText();
   const [chosen, setChosen] = useState<Step | null>(null);
-  const steps = useSteps(record.id);
-  const now = typeof field.value === 'string' ? field.value : '';
-  const shown = field.display !== undefined && field.display !== '' ? field.display : now;
+  const transitions = useSteps(record.id);
+  const currentState = typeof field.value === 'string' ? field.value : '';
+  const shown = field.display !== undefined && field.display !== '' ? field.display : currentState;
   const move = (step: Step) => {
     if (asksFirst(step)) setChosen(step);
-    else steps.take(() => edits.save('transition', [{ op: 'transition', to: step.to, from: now, with: {} }]));
+    else
+      transitions.take(() =>
+        edits.save('transition', [{ op: 'transition', to: step.to, from: currentState, with: {} }]),
+      );
   };
   return (
     <div className={classes.states}>
       <div className={classes.line}>
-        <StatusMark status={now} label={shown} phase="" filled />
+        <StatusMark status={currentState} label={shown} phase="" filled />
         {field.pending && <PendingDot />}
       </div>
       <div className={classes.line}>
@@ -50,7 +53,7 @@ export function StateButtons({ record, field, next, edits, label }: StateButtons
               size="compact-sm"
               label={label(step.to, step.label)}
               sentence={t.common.retireAsk}
-              disabled={steps.busy}
+              disabled={transitions.busy}
               onConfirm={() => {
                 move(step);
               }}
@@ -60,7 +63,7 @@ export function StateButtons({ record, field, next, edits, label }: StateButtons
               key={step.to}
               size="compact-sm"
               variant={i === 0 && step.to !== retired ? 'filled' : 'default'}
-              disabled={!step.allowed || steps.busy}
+              disabled={!step.allowed || transitions.busy}
               title={step.allowed ? undefined : t.errors.said('', step.reason ?? '')}
               onClick={(click) => {
                 if (!isRepeated(click)) move(step);
@@ -74,7 +77,7 @@ export function StateButtons({ record, field, next, edits, label }: StateButtons
       {chosen !== null && (
         <TransitionForm
           record={record}
-          from={now}
+          from={currentState}
           next={chosen}
           edits={edits}
           close={() => {

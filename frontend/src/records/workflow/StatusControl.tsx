@@ -13,32 +13,32 @@ import classes from './status.module.css';
 interface StatusControlProps {
   record: RecordView;
   status: { key: string; label: string; phase: string };
-  /** the ways on from it */
+  /** the transitions from the current status */
   next: readonly Step[];
   edits: RecordEdits;
   open: boolean;
   setOpen: (open: boolean) => void;
 }
 
-/** The status with the ways on from it: only those that the workflow allows, each asking for what it needs. */
-export function StatusControl({ record, status, next: ways, edits, open, setOpen }: StatusControlProps) {
+/** A status button with a menu of the workflow's transitions. A transition that needs input opens a form. */
+export function StatusControl({ record, status, next: available, edits, open, setOpen }: StatusControlProps) {
   const t = useText();
   const [chosen, setChosen] = useState<Step | null>(null);
-  const steps = useSteps(record.id);
+  const transitions = useSteps(record.id);
   const move = (next: Step) => {
     if (asksFirst(next)) setChosen(next);
     else
-      steps.take(() =>
+      transitions.take(() =>
         edits.save('transition', [{ op: 'transition', to: next.to, from: status.key, with: {} }], {
           display: t.common.word(next.label),
         }),
       );
   };
-  const usable = steps.busy ? [] : ways.filter((next) => next.allowed);
-  const end = usable.find((next) => next.phase === 'resolved');
+  const usable = transitions.busy ? [] : available.filter((next) => next.allowed);
+  const resolving = usable.find((next) => next.phase === 'resolved');
   useShortcuts(
     usable.map((next) => ({
-      keys: next === end ? 'd' : '',
+      keys: next === resolving ? 'd' : '',
       label: `${t.fields.status}: ${t.common.word(next.label)}`,
       group: 'ticket',
       run: () => {
@@ -62,10 +62,10 @@ export function StatusControl({ record, status, next: ways, edits, open, setOpen
           </Button>
         </Menu.Target>
         <Menu.Dropdown>
-          {ways.map((next) => (
+          {available.map((next) => (
             <Menu.Item
               key={next.to}
-              disabled={!next.allowed || steps.busy}
+              disabled={!next.allowed || transitions.busy}
               onClick={(click) => {
                 if (!isRepeated(click)) move(next);
               }}

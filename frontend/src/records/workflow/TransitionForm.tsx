@@ -18,59 +18,59 @@ function isValues(value: unknown): value is Values {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** What the record says already, else what such a step is mostly filled with. A switch that is off says no. */
-function initialOf(record: RecordView, asked: readonly FormField[]): Values {
+/** Returns the form's initial values: the record's current value, or else the field's default. A switch defaults to false. */
+function initialValues(record: RecordView, asked: readonly FormField[]): Values {
   return Object.fromEntries(
     asked.map(({ name, type, default: usual = type === 'flag' ? false : null }) => {
-      const said = record.fields.find((field) => field.name === name)?.value ?? null;
-      return [name, said === null || said === '' ? usual : said];
+      const current = record.fields.find((field) => field.name === name)?.value ?? null;
+      return [name, current === null || current === '' ? usual : current];
     }),
   );
 }
 
-/** Whether a step is asked about before it is taken: it needs fields, or would leave tasks undone. */
+/** Reports whether a transition needs a dialog, because it requires fields or would leave tasks open. */
 export const asksFirst = (next: Step): boolean => (next.required ?? []).length > 0 || (next.tasks ?? 0) > 0;
 
 interface TransitionFormProps {
   record: RecordView;
-  /** the state that its author sees */
+  /** the state that the user currently sees */
   from: string;
   next: Step;
   edits: RecordEdits;
   close: () => void;
 }
 
-/** Asks for what a step to another state requires, and makes it. What is typed survives closing. */
+/** Asks for the fields that a transition requires, then performs it. The draft survives closing the dialog. */
 export function TransitionForm({ record, from, next, edits, close }: TransitionFormProps) {
   const t = useText();
   const meta = useMeta();
-  const asked = next.required.map((field) => specOf(t, meta, record.kind, { ...field, required: true }));
-  const specs = [...asked, ...(next.offered ?? []).map((field) => specOf(t, meta, record.kind, field))];
+  const requiredSpecs = next.required.map((field) => specOf(t, meta, record.kind, { ...field, required: true }));
+  const specs = [...requiredSpecs, ...(next.offered ?? []).map((field) => specOf(t, meta, record.kind, field))];
   const [values, setValues, dropDraft] = useDraft<Values>(
     `${record.id}/to-${next.to}`,
-    initialOf(record, [...next.required, ...(next.offered ?? [])]),
+    initialValues(record, [...next.required, ...(next.offered ?? [])]),
     isValues,
   );
   const [tried, setTried] = useState(false);
   const [busy, setBusy] = useState(false);
-  // A second click comes before the first one has drawn anything, or while the form is going.
-  const taken = useRef(false);
-  const missing = asked.filter(({ name }) => rawText(values[name]) === '');
+  // A second click can arrive before React renders the first, or while the form is closing.
+  const submitted = useRef(false);
+  const missing = requiredSpecs.filter(({ name }) => rawText(values[name]) === '');
   const submit = async () => {
     setTried(true);
-    if (missing.length > 0 || taken.current) return;
+    if (missing.length > 0 || submitted.current) return;
     const unfinished = fieldLeftOpen();
     if (unfinished !== null) {
       unfinished.focus();
       return;
     }
-    taken.current = true;
+    submitted.current = true;
     setBusy(true);
     const given = Object.fromEntries(Object.entries(values).filter(([, value]) => (value ?? '') !== ''));
     const stored = await edits.save('transition', [{ op: 'transition', to: next.to, from, with: given }]);
     setBusy(false);
     if (!stored) {
-      taken.current = false;
+      submitted.current = false;
       return;
     }
     dropDraft();
@@ -83,7 +83,7 @@ export function TransitionForm({ record, from, next, edits, close }: TransitionF
   const { send, onKey } = useSubmission(submit);
   return (
     <Dialog opened onClose={close} title={t.ticket.transitionTitle(t.common.word(next.label))}>
-      {/* Ctrl Enter works from every input inside. */}
+      {/* Ctrl+Enter works from every input inside. */}
       {/* eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions */}
       <form onSubmit={onSubmit} onKeyDown={onKey} noValidate style={{ display: 'grid', gap: 12 }}>
         {(next.tasks ?? 0) > 0 && (

@@ -2,38 +2,38 @@ import { useQueryClient } from '@tanstack/react-query';
 import { useRef, useState } from 'react';
 import { keys } from '@/bridge/keys';
 
-interface Steps {
-  /** a step is on its way, and what is offered next is not known yet */
+interface TransitionRunner {
+  /** a transition is in progress, so the next transitions are not known yet */
   busy: boolean;
-  /** Takes a step, unless another one is on its way. */
+  /** Runs a transition unless another one is in progress. */
   take: (step: () => Promise<unknown>) => void;
 }
 
-/** One step of a record at a time: until the next ones are known, the buttons still offer the last ones. */
-export function useSteps(id: string): Steps {
+/** Allows one transition of a record at a time, because the buttons are stale until the record has been fetched again. */
+export function useSteps(id: string): TransitionRunner {
   const client = useQueryClient();
-  const under = useRef(false);
+  const inFlight = useRef(false);
   const [busy, setBusy] = useState(false);
   const run = async (step: () => Promise<unknown>) => {
-    under.current = true;
+    inFlight.current = true;
     setBusy(true);
     try {
       await step();
       await client.invalidateQueries({ queryKey: keys.record(id) }, { cancelRefetch: false });
     } finally {
-      under.current = false;
+      inFlight.current = false;
       setBusy(false);
     }
   };
   return {
     busy,
     take: (step) => {
-      if (!under.current) void run(step);
+      if (!inFlight.current) void run(step);
     },
   };
 }
 
-/** Whether a click is the second one of a double click, which may meet a button that has just come there. */
+/** Reports whether a click is the second of a double click, which could hit a button that has just appeared. */
 export function isRepeated(click: { detail: number }): boolean {
   return click.detail > 1;
 }

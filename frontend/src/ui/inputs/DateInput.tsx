@@ -11,13 +11,15 @@ interface DateInputProps extends InputLook {
   onChange: (day: string) => void;
 }
 
-/** The system's own date input, which follows its locale. It would take a year typed as 26 for the year 26, so that is refused. */
+/**
+ * The native date input, which follows the system locale. It rejects two-digit years, which the browser would read as, say, the year 26.
+ */
 export function DateInput({ value, onChange, ...input }: DateInputProps) {
   const t = useText();
   const language = useLanguage();
-  // The system's order of day and month may not be the one that a reader of the interface's language expects.
+  // The system's order of day and month may differ from that of the UI language, so the date is also spelled out.
   const spelledOut = !navigator.language.startsWith(language) && isFullDay(value);
-  const readBack = (field: ReactNode) => (
+  const withSpelledOutDate = (field: ReactNode) => (
     <>
       {field}
       {spelledOut && <Input.Description mt={4}>{dayWords(value, language, { dateStyle: 'long' })}</Input.Description>}
@@ -25,7 +27,7 @@ export function DateInput({ value, onChange, ...input }: DateInputProps) {
   );
   return (
     <ParsedInput
-      input={{ ...input, type: 'date', max: '9999-12-31', inputContainer: readBack }}
+      input={{ ...input, type: 'date', max: '9999-12-31', inputContainer: withSpelledOutDate }}
       value={value === '' ? null : value}
       onChange={(day) => {
         onChange(day ?? '');

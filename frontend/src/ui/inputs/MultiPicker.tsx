@@ -9,7 +9,7 @@ export interface ManyPickerProps {
   required?: boolean;
   error?: ReactNode;
   description?: ReactNode;
-  /** the field's name, by which a form finds what is missing */
+  /** the field's name, which a form uses to locate missing values */
   name?: string | undefined;
   value: string[];
   onChange: (value: string[]) => void;
@@ -19,13 +19,13 @@ export interface ManyPickerProps {
 interface SearchedPickerProps extends ManyPickerProps {
   typed: string;
   onTyped: (typed: string) => void;
-  /** what fits the typed words, and what the chosen values are called */
+  /** the options that match the typed text, plus the selected ones for their labels */
   options: Option[];
-  /** whether the options belong to all that is typed */
+  /** whether the options reflect the latest typed text */
   settled?: boolean;
 }
 
-/** Several things chosen from a list by typing. Tab and Enter take what is meant beyond doubt; what is not stays as it was typed, and the field says so. */
+/** A searchable multi-select. Tab and Enter select an unambiguous match; ambiguous text stays in the field with an error. */
 export function ManyPicker({
   label,
   hideLabel = false,
@@ -42,24 +42,24 @@ export function ManyPicker({
   autoFocus = false,
 }: SearchedPickerProps) {
   const t = useText();
-  const [left, setLeft] = useState(false);
+  const [blurred, setBlurred] = useState(false);
   const [entered, setEntered] = useState(false);
   const leaving = useRef(false);
   const words = typed.trim();
-  const answer = () => {
+  const selectMatch = () => {
     const offered = options.filter((option) => !value.includes(option.value));
-    const meant = meantBy(words, offered) ?? (entered ? onlyBegun(words, offered) : undefined);
-    if (meant === undefined) return;
+    const match = meantBy(words, offered) ?? (entered ? onlyBegun(words, offered) : undefined);
+    if (match === undefined) return;
     onTyped('');
-    onChange([...value, meant.value]);
+    onChange([...value, match.value]);
   };
-  const latest = useRef(answer);
+  const latest = useRef(selectMatch);
   useEffect(() => {
-    latest.current = answer;
+    latest.current = selectMatch;
   });
   useEffect(() => {
-    if ((left || entered) && settled && words !== '') latest.current();
-  }, [left, entered, settled, words]);
+    if ((blurred || entered) && settled && words !== '') latest.current();
+  }, [blurred, entered, settled, words]);
   return (
     <MultiSelect
       {...(hideLabel ? { 'aria-label': label } : { label, withAsterisk: required })}
@@ -70,7 +70,7 @@ export function ManyPicker({
       searchable
       searchValue={typed}
       onSearchChange={(next) => {
-        // The list empties its field when it is left.
+        // Mantine clears the search text on blur; ignore that.
         if (!leaving.current) onTyped(next);
         leaving.current = false;
         setEntered(false);
@@ -82,22 +82,22 @@ export function ManyPicker({
         setEntered(true);
       }}
       onFocus={() => {
-        setLeft(false);
+        setBlurred(false);
       }}
       onBlur={() => {
         leaving.current = true;
-        setLeft(true);
+        setBlurred(true);
       }}
       filter={({ options: all }) => all}
       nothingFoundMessage={t.common.nothingFound}
       placeholder={value.length === 0 ? t.common.typeToSearch : ''}
-      error={error ?? (left && settled && words !== '' ? t.picker.open(words) : undefined)}
+      error={error ?? (blurred && settled && words !== '' ? t.picker.open(words) : undefined)}
       autoFocus={autoFocus}
       aria-required={required}
       hidePickedOptions
       data-field={name}
       data-left-open={words !== '' || undefined}
-      data-settling={(left && !settled && words !== '') || undefined}
+      data-settling={(blurred && !settled && words !== '') || undefined}
     />
   );
 }

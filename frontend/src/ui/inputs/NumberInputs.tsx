@@ -10,7 +10,7 @@ interface NumberInputProps<T = number> extends InputLook {
   onChange: (value: T | null) => void;
 }
 
-/** A whole number as the interface's language writes it. With `upTo` it has to lie between 1 and that limit. */
+/** An input for a localised integer. With `upTo`, the value must be between 1 and that limit. */
 export function WholeNumberInput({ value, onChange, upTo, ...input }: NumberInputProps & { upTo?: number }) {
   const t = useText();
   const language = useLanguage();
@@ -30,7 +30,7 @@ export function WholeNumberInput({ value, onChange, upTo, ...input }: NumberInpu
   );
 }
 
-/** An amount of money, in hundredths, as the interface's language writes it. */
+/** An input for a localised amount of money. The value is in hundredths. */
 export function AmountInput({ value, onChange, ...input }: NumberInputProps) {
   const t = useText();
   const language = useLanguage();

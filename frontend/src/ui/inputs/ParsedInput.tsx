@@ -11,14 +11,14 @@ interface ParsedInputProps<T> {
   /** returns null for text that cannot be read */
   parse: (typed: string) => T | null;
   format: (value: T) => string;
-  /** tells how to write a value; shown while the text cannot be read */
+  /** the error shown while the text cannot be parsed, which explains the format */
   refusal: string;
 }
 
 /** Keeps what a person types exactly as typed. Text that cannot be read makes the input invalid, so that no form saves it as empty. */
 export function ParsedInput<T>({ input, value, onChange, parse, format, refusal }: ParsedInputProps<T>) {
   const element = useRef<HTMLInputElement>(null);
-  // The text stands until the owner moves on to another value: it may follow late, or ignore null.
+  // The typed text stays until the parent switches to another value, because the parent may update late or ignore null.
   const [typed, setTyped] = useState<{ text: string; over: T | null } | null>(null);
   const parsed = typed === null ? null : parse(typed.text);
   const current = typed !== null && (parsed === value || typed.over === value);

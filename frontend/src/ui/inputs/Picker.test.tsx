@@ -46,21 +46,21 @@ function Channel({
 
 const field = () => screen.getByRole('combobox', { name: 'Channel' });
 
-describe('what typed words mean beyond doubt', () => {
+describe('matching typed text to an option', () => {
   const named = (...labels: string[]) => labels.map((label) => ({ value: label, label }));
   const weiss = named('Jörg Weiß', 'Add “…” to People');
 
-  it.each(['jörg weiß', 'Jorg Weiss', 'joerg weiss'])('is found in %s', (typed) => {
+  it.each(['jörg weiß', 'Jorg Weiss', 'joerg weiss'])('matches the spelling %s', (typed) => {
     expect(meantBy(typed, weiss)?.value).toBe('Jörg Weiß');
   });
 
-  it('is the one spelled so where two differ by an accent alone', () => {
+  it('prefers the exact spelling when two options differ only by an accent', () => {
     expect(meantBy('Muller', named('Müller', 'Muller'))?.value).toBe('Muller');
     expect(meantBy('mueller', named('Müller', 'Muller'))?.value).toBe('Müller');
     expect(meantBy('mülle', named('Müller', 'Muller'))).toBeUndefined();
   });
 
-  it('is rather the only one with such words in its name than somebody new', () => {
+  it('prefers the only prefix match to creating a new record', () => {
     expect(meantRather('weiss jo', named('Jörg Weiß'))?.value).toBe('Jörg Weiß');
     expect(meantRather('Hugo', [{ value: 'h', label: 'Hugo Marchand (inactive)', left: true }])).toBeUndefined();
     expect(meantRather('Jonas Wober', named('Jonas Weber'))).toBeUndefined();
@@ -68,8 +68,8 @@ describe('what typed words mean beyond doubt', () => {
   });
 });
 
-describe('a field that chooses from a list', () => {
-  it('takes the first match on Enter', async () => {
+describe('Picker', () => {
+  it('selects the first match on Enter', async () => {
     const chosen = vi.fn();
     await show(<Channel onChange={chosen} />);
     await userEvent.type(field(), 'p');
@@ -79,7 +79,7 @@ describe('a field that chooses from a list', () => {
     expect(field()).toHaveValue('Phone');
   });
 
-  it('takes the first choice after the arrow that opens the list, and the next after two', async () => {
+  it('highlights the first option on the arrow key that opens the list, and the second on the next', async () => {
     const chosen = vi.fn();
     await show(<Channel onChange={chosen} />);
     await userEvent.tab();
@@ -89,7 +89,7 @@ describe('a field that chooses from a list', () => {
     expect(chosen).toHaveBeenLastCalledWith('web form');
   });
 
-  it('takes on Tab what is meant beyond doubt, and leaves all else as it was typed', async () => {
+  it('selects an unambiguous match on Tab and keeps ambiguous text', async () => {
     const [chosen, open] = [vi.fn(), vi.fn()];
     await show(<Channel onChange={chosen} onLeftOpen={open} />);
     await userEvent.type(field(), 'P');
@@ -103,7 +103,7 @@ describe('a field that chooses from a list', () => {
     expect(field()).toHaveValue('Phone');
   });
 
-  it('offers to do something with words that are not in the list', async () => {
+  it('offers the fallback action for text that is not in the list', async () => {
     const take = vi.fn();
     await show(<Channel onChange={vi.fn()} beyond={{ label: (typed) => `Add ${typed}`, take }} />);
     await userEvent.type(field(), 'phone');
@@ -115,7 +115,7 @@ describe('a field that chooses from a list', () => {
     expect(take).toHaveBeenCalledExactlyOnceWith('Carrier pigeon');
   });
 
-  it('takes on Tab the only one with the words in its name rather than something new', async () => {
+  it('selects the only prefix match on Tab instead of the fallback action', async () => {
     const [take, chosen] = [vi.fn(), vi.fn()];
     await show(<Channel onChange={chosen} beyond={{ label: (typed) => `Add ${typed}`, take }} />);
     await userEvent.type(field(), 'person at');
@@ -126,7 +126,7 @@ describe('a field that chooses from a list', () => {
     expect(take).not.toHaveBeenCalled();
   });
 
-  it('waits with Enter until the matches belong to what was typed', async () => {
+  it('defers Enter until the options reflect the typed text', async () => {
     const chosen = vi.fn();
     function Late() {
       const [settled, setSettled] = useState(false);
@@ -155,7 +155,7 @@ describe('a field that chooses from a list', () => {
   });
 });
 
-it('what is called so comes before what only speaks of it', () => {
+it('ranks name matches before other search results', () => {
   const found = ['Backup and restore', 'File storage'].map((label) => ({ value: label, label }));
   expect(byName(found, 'file st').map(({ label }) => label)).toEqual(['File storage', 'Backup and restore']);
 });

@@ -3,11 +3,11 @@ import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState 
 import { useText } from '@/state/language';
 import { isCalled, meantBy, meantRather, type Option } from './pickerOptions';
 
-/** What the typed words themselves can become, where nothing of the list is meant. */
+/** An extra option that acts on the typed text when no option matches, for example by creating a record. */
 export interface Beyond {
   label: (typed: string) => string;
   take: (typed: string) => void;
-  /** taking it makes something at once, so leaving the field does not */
+  /** the action takes effect at once, so it needs an explicit choice and is not triggered on blur */
   deliberate?: boolean;
 }
 
@@ -18,43 +18,43 @@ export interface PickerProps {
   error?: string | undefined;
   description?: ReactNode;
   placeholder?: string;
-  /** the field's name, by which a form finds what is missing */
+  /** the field's name, which a form uses to locate missing values */
   name?: string | undefined;
   value: string | null;
-  /** what the value is called; without a value, words that were left without a choice */
+  /** the label of the value, or the unmatched text if there is no value */
   display: string;
   onChange: (value: string | null, label: string) => void;
-  /** words that nothing was chosen for, when the field is left with them */
+  /** called when the user leaves typed text without choosing an option */
   onLeftOpen?: ((typed: string) => void) | undefined;
   beyond?: Beyond | undefined;
   clearable?: boolean;
   autoFocus?: boolean;
-  /** shows the list from the start */
+  /** opens the list initially */
   open?: boolean;
   onClose?: (() => void) | undefined;
 }
 
 interface SearchedPickerProps extends PickerProps {
-  /** what is typed and not chosen yet; null: nothing */
+  /** the text typed since the last selection, or null */
   typed: string | null;
   onTyped: (typed: string | null) => void;
-  /** what fits the typed words */
+  /** the options that match the typed text */
   options: readonly Option[];
-  /** whether the options belong to all that is typed */
+  /** whether the options reflect the latest typed text */
   settled?: boolean;
 }
 
-const beyondKey = ' beyond';
+const fallbackKey = ' beyond';
 
-/** The words to look for: none while the field shows its value. */
+/** Returns the text to search for, which is empty while the field shows its selected value. */
 export function wordsOf(value: string | null, display: string, typed: string | null): string {
   const shownValue = (value ?? '') !== '' && (typed === null || typed === display);
   return shownValue ? '' : (typed ?? display).trim();
 }
 
 /**
- * One thing chosen from a list by typing. Enter takes the first match, Tab what is meant beyond doubt; what is neither stays as it was typed, and the field says so.
- * Keys pressed before the matches are there count once they are.
+ * A searchable select. Enter selects the first match and Tab an unambiguous one; otherwise the text stays in the field with an error. Keys
+ * pressed before the options have loaded take effect once they have.
  */
 export function Picker(props: SearchedPickerProps) {
   const {
@@ -84,37 +84,37 @@ export function Picker(props: SearchedPickerProps) {
   const combobox = useCombobox({ defaultOpened: open });
   const opened = combobox.dropdownOpened;
   const [active, setActive] = useState(-1);
-  const [asked, setAsked] = useState<'take' | 'leave' | null>(null);
-  const [inside, setInside] = useState(false);
-  const [taken, setTaken] = useState<Option | null>(null);
-  const called =
-    taken !== null && taken.value === value
-      ? taken.label
+  const [pendingAction, setPendingAction] = useState<'take' | 'leave' | null>(null);
+  const [focused, setFocused] = useState(false);
+  const [lastChosen, setLastChosen] = useState<Option | null>(null);
+  const valueLabel =
+    lastChosen !== null && lastChosen.value === value
+      ? lastChosen.label
       : display !== ''
         ? display
         : (options.find((option) => option.value === value)?.label ?? '');
-  const words = wordsOf(value, called, typed);
+  const query = wordsOf(value, valueLabel, typed);
   const offered =
-    beyond === undefined || words === '' || options.some((option) => isCalled(option, words))
+    beyond === undefined || query === '' || options.some((option) => isCalled(option, query))
       ? options
-      : [...options, { value: beyondKey, label: beyond.label(words) }];
-  // Whoever typed something means the first match.
-  const marked =
+      : [...options, { value: fallbackKey, label: beyond.label(query) }];
+  // Once the user has typed something, the first match is highlighted.
+  const highlighted =
     active >= 0
       ? Math.min(active, offered.length - 1)
-      : words === ''
+      : query === ''
         ? offered.findIndex((option) => option.value === value)
         : 0;
 
   const choose = (option: Option) => {
     combobox.closeDropdown();
     setActive(-1);
-    setAsked(null);
+    setPendingAction(null);
     onTyped(null);
-    if (option.value === beyondKey) beyond?.take(words);
+    if (option.value === fallbackKey) beyond?.take(query);
     else if (option.value === value) onClose?.();
     else {
-      setTaken(option);
+      setLastChosen(option);
       onChange(option.value, option.label);
     }
   };
@@ -123,62 +123,63 @@ export function Picker(props: SearchedPickerProps) {
     onChange(null, '');
   };
   const leave = () => {
-    const meant =
-      meantBy(words, beyond?.deliberate === true ? options : offered) ??
-      (beyond === undefined ? undefined : meantRather(words, options));
-    setAsked(null);
-    if (words === '') {
+    const unambiguous =
+      meantBy(query, beyond?.deliberate === true ? options : offered) ??
+      (beyond === undefined ? undefined : meantRather(query, options));
+    setPendingAction(null);
+    if (query === '') {
       const emptied = typed !== null && typed.trim() === '' && (value ?? '') !== '' && clearable;
       if (emptied) clear();
       else {
         onTyped(null);
         onClose?.();
       }
-    } else if (meant !== undefined) choose(meant);
-    else if (typed !== null) onLeftOpen?.(words);
+    } else if (unambiguous !== undefined) choose(unambiguous);
+    else if (typed !== null) onLeftOpen?.(query);
   };
-  const answer = () => {
-    const match = offered[marked];
-    if (asked === 'leave') leave();
-    else if (match === undefined) setAsked(null);
+  const runPendingAction = () => {
+    const match = offered[highlighted];
+    if (pendingAction === 'leave') leave();
+    else if (match === undefined) setPendingAction(null);
     else choose(match);
   };
-  const latest = useRef(answer);
+  const latest = useRef(runPendingAction);
   useEffect(() => {
-    latest.current = answer;
+    latest.current = runPendingAction;
   });
   useEffect(() => {
-    if (asked !== null && settled) latest.current();
-  }, [asked, settled]);
+    if (pendingAction !== null && settled) latest.current();
+  }, [pendingAction, settled]);
   useEffect(() => {
-    if (opened && marked >= 0) document.getElementById(`${id}-${String(marked)}`)?.scrollIntoView({ block: 'nearest' });
-  }, [opened, marked, id]);
+    if (opened && highlighted >= 0)
+      document.getElementById(`${id}-${String(highlighted)}`)?.scrollIntoView({ block: 'nearest' });
+  }, [opened, highlighted, id]);
 
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.nativeEvent.isComposing) return;
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
     if (step !== undefined) {
-      if (opened) setActive((marked + step + offered.length) % Math.max(1, offered.length));
+      if (opened) setActive((highlighted + step + offered.length) % Math.max(1, offered.length));
       else {
-        // As in every list of the system, the arrow that opens it is on the first choice, or on the one taken.
-        setActive(Math.max(0, marked));
+        // As in native lists, the arrow key that opens the list highlights the selected option, or else the first.
+        setActive(Math.max(0, highlighted));
         combobox.openDropdown();
       }
     } else if (event.key === 'Escape' && (opened || onClose !== undefined)) {
       combobox.closeDropdown();
       onClose?.();
     } else if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) {
-      // It is for the form, which gets what is meant.
-      if (words !== '') setAsked((before) => before ?? 'leave');
+      // Ctrl+Enter submits the form, so resolve the typed text and let the event bubble.
+      if (query !== '') setPendingAction((before) => before ?? 'leave');
       return;
     } else if (event.key === 'Enter') {
-      if (words !== '' || (opened && active >= 0)) setAsked('take');
+      if (query !== '' || (opened && active >= 0)) setPendingAction('take');
       else if (opened) combobox.closeDropdown();
       else combobox.openDropdown();
     } else return;
     event.preventDefault();
   };
-  const leftOpen = !inside && words !== '' && asked === null;
+  const leftOpen = !focused && query !== '' && pendingAction === null;
   return (
     <Combobox
       store={combobox}
@@ -199,17 +200,17 @@ export function Picker(props: SearchedPickerProps) {
           aria-autocomplete="list"
           aria-controls={opened ? `${id}-list` : undefined}
           aria-required={required}
-          aria-activedescendant={opened && marked >= 0 ? `${id}-${String(marked)}` : undefined}
+          aria-activedescendant={opened && highlighted >= 0 ? `${id}-${String(highlighted)}` : undefined}
           data-mantine-stop-propagation={opened || undefined}
           data-field={name}
-          data-left-open={words !== '' || undefined}
-          data-settling={asked !== null || undefined}
+          data-left-open={query !== '' || undefined}
+          data-settling={pendingAction !== null || undefined}
           autoComplete="off"
           spellCheck={false}
           autoFocus={autoFocus || open}
           placeholder={placeholder ?? t.common.typeToSearch}
-          value={typed ?? called}
-          error={leftOpen || (error !== undefined && words !== '') ? t.picker.open(words) : error}
+          value={typed ?? valueLabel}
+          error={leftOpen || (error !== undefined && query !== '') ? t.picker.open(query) : error}
           rightSection={
             clearable && (value ?? '') !== '' ? (
               <Combobox.ClearButton aria-label={t.common.clear} onClear={clear} />
@@ -221,21 +222,21 @@ export function Picker(props: SearchedPickerProps) {
           onChange={(event) => {
             onTyped(event.currentTarget.value);
             setActive(-1);
-            setAsked(null);
+            setPendingAction(null);
             combobox.openDropdown();
           }}
           onClick={() => {
             combobox.openDropdown();
           }}
           onFocus={(event) => {
-            setInside(true);
+            setFocused(true);
             event.currentTarget.select();
           }}
           onBlur={() => {
-            setInside(false);
+            setFocused(false);
             combobox.closeDropdown();
-            // Whoever pressed Enter just before means the first match, although it is not there yet.
-            setAsked((before) => before ?? 'leave');
+            // Keep a pending Enter: it selects the first match once the options have loaded.
+            setPendingAction((before) => before ?? 'leave');
           }}
           onKeyDown={onKeyDown}
         />
@@ -249,7 +250,7 @@ export function Picker(props: SearchedPickerProps) {
                   key={option.value}
                   id={`${id}-${String(i)}`}
                   value={option.value}
-                  selected={i === marked}
+                  selected={i === highlighted}
                   aria-selected={option.value === value}
                 >
                   {option.label}

@@ -1,9 +1,9 @@
 import { type PointerEvent, type Ref, useEffect, useImperativeHandle, useRef } from 'react';
 import classes from './SignaturePad.module.css';
 
-/** What a signing dialog asks of the pad. */
+/** The imperative handle of a signature pad. */
 export interface Pad {
-  /** the signature as a PNG; undefined as long as nobody has drawn */
+  /** returns the signature as a PNG, or undefined if nothing was drawn */
   picture: () => Promise<Blob | undefined>;
   clear: () => void;
 }
@@ -13,10 +13,10 @@ interface Point {
   y: number;
 }
 
-/** Paper is white and ink is dark, whatever the screen's colours are. */
+/** A signature is always dark on white, regardless of the colour scheme. */
 const [paper, ink] = ['#ffffff', '#101820'];
 const penWidth = 2.4;
-/** Sharp on paper: a signature is about 80 mm wide there. */
+/** The exported width in pixels, enough for a sharp print about 80 mm wide. */
 const pictureWidth = 1000;
 
 function prepare(canvas: HTMLCanvasElement, width: number, height: number, scale: number): CanvasRenderingContext2D {
@@ -34,7 +34,7 @@ function prepare(canvas: HTMLCanvasElement, width: number, height: number, scale
   return pen;
 }
 
-/** Draws a stroke through the middles between its points, which rounds its corners off. */
+/** Draws a stroke as a curve through the midpoints of its segments, which smooths the corners. */
 function draw(pen: CanvasRenderingContext2D, stroke: readonly Point[]): void {
   const [first] = stroke;
   if (first === undefined) return;
@@ -55,7 +55,7 @@ const blobOf = (canvas: HTMLCanvasElement): Promise<Blob> =>
     }, 'image/png');
   });
 
-/** A typed name in place of a signature, for whoever has no pointer. */
+/** Renders a typed name as a signature image, for users without a pointing device. */
 export function drawnName(name: string): Promise<Blob> {
   const canvas = document.createElement('canvas');
   const [width, height] = [500, 120];
@@ -71,23 +71,23 @@ function sizeOf(canvas: HTMLCanvasElement): { width: number; height: number } {
   return { width: Math.max(width, 1), height: Math.max(height, 1) };
 }
 
-function show(canvas: HTMLCanvasElement | null, strokes: readonly Point[][]): void {
+function paintStrokes(canvas: HTMLCanvasElement | null, strokes: readonly Point[][]): void {
   if (canvas === null) return;
   const { width, height } = sizeOf(canvas);
   const pen = prepare(canvas, width, height, window.devicePixelRatio);
   for (const stroke of strokes) draw(pen, stroke);
 }
 
-/** Where somebody signs with a finger, a pen or the mouse. Strokes are kept, so that the picture is sharp whatever the screen is. */
+/** A canvas for signing with a finger, pen or mouse. Strokes are stored as points, so the exported image is sharp on any screen. */
 export function SignaturePad({ label, ref }: { label: string; ref: Ref<Pad> }) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const strokes = useRef<Point[][]>([]);
   const redraw = () => {
-    show(canvas.current, strokes.current);
+    paintStrokes(canvas.current, strokes.current);
   };
   useEffect(() => {
     const watch = new ResizeObserver(() => {
-      show(canvas.current, strokes.current);
+      paintStrokes(canvas.current, strokes.current);
     });
     if (canvas.current !== null) watch.observe(canvas.current);
     return () => {

@@ -1,74 +1,83 @@
-/** One thing that can be chosen. */
+/** One option of a picker. */
 export interface Option {
   value: string;
   label: string;
-  /** somebody who has left: taken only by whoever chooses them */
+  /** an inactive person, who is not selected by a partial match */
   left?: true;
 }
 
-const folded = (text: string) => text.trim().toLocaleLowerCase();
+const normalise = (text: string) => text.trim().toLocaleLowerCase();
 
-export const isCalled = (option: Option, typed: string): boolean => folded(option.label) === folded(typed);
+export const isCalled = (option: Option, typed: string): boolean => normalise(option.label) === normalise(typed);
 
-const marks = /\p{M}/gu;
-const spelledOut = (text: string) =>
+const combiningMarks = /\p{M}/gu;
+const expandUmlauts = (text: string) =>
   text.replaceAll('ß', 'ss').replaceAll('ä', 'ae').replaceAll('ö', 'oe').replaceAll('ü', 'ue');
-const unmarked = (text: string) => text.replaceAll('ß', 'ss').normalize('NFD').replace(marks, '');
+const stripAccents = (text: string) => text.replaceAll('ß', 'ss').normalize('NFD').replace(combiningMarks, '');
 
-/** Whether somebody without the right keys would write the option's name so: "Jorg Weiss" and "Joerg Weiss" for "Jörg Weiß". */
-function isSpelled(option: Option, typed: string): boolean {
-  const [name, words] = [folded(option.label).normalize('NFC'), folded(typed).normalize('NFC')];
-  return unmarked(name) === unmarked(words) || spelledOut(name) === spelledOut(words);
+/**
+ * Reports whether the text is the option's label without accents or with expanded umlauts: "Jorg Weiss" or "Joerg Weiss" for "Jörg Weiß".
+ */
+function matchesTransliteration(option: Option, typed: string): boolean {
+  const [name, words] = [normalise(option.label).normalize('NFC'), normalise(typed).normalize('NFC')];
+  return stripAccents(name) === stripAccents(words) || expandUmlauts(name) === expandUmlauts(words);
 }
 
-/** The options that the words are part of; those that begin with them come first. */
+/** Returns the options whose label contains the text, prefix matches first. */
 export function fitting(options: readonly Option[], typed: string): Option[] {
-  const words = folded(typed);
-  const begins = (option: Option) => folded(option.label).startsWith(words);
-  const fits = options.filter((option) => folded(option.label).includes(words));
+  const words = normalise(typed);
+  const begins = (option: Option) => normalise(option.label).startsWith(words);
+  const fits = options.filter((option) => normalise(option.label).includes(words));
   return [...fits.filter(begins), ...fits.filter((option) => !begins(option))];
 }
 
-const wordsIn = (text: string) => text.split(/[\s,;.]+/).filter((word) => word !== '');
+const splitWords = (text: string) => text.split(/[\s,;.]+/).filter((word) => word !== '');
 
-/** Whether the words begin words of the option's name: "web jo" of "Jonas Weber", and "weiss" of "Jörg Weiß". */
-function isBegun(option: Option, typed: string): boolean {
+/** Reports whether each typed word is a prefix of a word in the label: "web jo" matches "Jonas Weber", and "weiss" matches "Jörg Weiß". */
+function matchesWordPrefixes(option: Option, typed: string): boolean {
   const begun = (spell: (text: string) => string) => {
-    const own = wordsIn(spell(folded(option.label).normalize('NFC')));
-    return wordsIn(spell(folded(typed).normalize('NFC'))).every((word) => own.some((one) => one.startsWith(word)));
+    const own = splitWords(spell(normalise(option.label).normalize('NFC')));
+    return splitWords(spell(normalise(typed).normalize('NFC'))).every((word) =>
+      own.some((one) => one.startsWith(word)),
+    );
   };
-  return begun(unmarked) || begun(spelledOut);
+  return begun(stripAccents) || begun(expandUmlauts);
 }
 
-/** What the words mean beyond doubt: the one option that is called so, with its accents or else without them, or the only one that is offered. */
+/**
+ * Returns the option that the text identifies unambiguously: the only exact match, else the only match ignoring accents, else the only
+ * option.
+ */
 export function meantBy(typed: string, offered: readonly Option[]): Option | undefined {
-  const called = offered.filter((option) => isCalled(option, typed));
-  const meant = called.length > 0 ? called : offered.filter((option) => isSpelled(option, typed));
-  if (meant.length > 0) return meant.length === 1 ? meant[0] : undefined;
+  const exact = offered.filter((option) => isCalled(option, typed));
+  const matches = exact.length > 0 ? exact : offered.filter((option) => matchesTransliteration(option, typed));
+  if (matches.length > 0) return matches.length === 1 ? matches[0] : undefined;
   return offered.length === 1 ? offered[0] : undefined;
 }
 
-/** The only option whose name the words begin, among others that a search found to be alike: "Mara" beside Marta. */
+/** Returns the only active option that matches by word prefixes, ignoring fuzzy search results such as "Marta" for "Mara". */
 export function onlyBegun(typed: string, offered: readonly Option[]): Option | undefined {
-  const begun = offered.filter((option) => option.left !== true && isBegun(option, typed));
+  const begun = offered.filter((option) => option.left !== true && matchesWordPrefixes(option, typed));
   return begun.length === 1 ? begun[0] : undefined;
 }
 
-/** The only option whose name has the words in it: what they rather mean than something new that would be called so. */
+/** Returns the sole option if it is active and matches by word prefixes. It takes precedence over creating a record with the typed name. */
 export function meantRather(typed: string, options: readonly Option[]): Option | undefined {
   const [only, ...others] = options;
-  return only !== undefined && only.left !== true && others.length === 0 && isBegun(only, typed) ? only : undefined;
+  return only !== undefined && only.left !== true && others.length === 0 && matchesWordPrefixes(only, typed)
+    ? only
+    : undefined;
 }
 
-/** Options with those before them that are chosen already and would be missing. */
+/** Prepends the selected options that are missing from the list. */
 export function withChosen(options: readonly Option[], chosen: readonly Option[]): Option[] {
   return [...chosen.filter((one) => !options.some((option) => option.value === one.value)), ...options];
 }
 
-/** What a search found, those first that are called so, then those with the words in their name: a search also finds by the texts of a record. */
+/** Ranks search results: exact labels, then label matches, then records that matched by other text. Inactive people come last. */
 export function byName(options: readonly Option[], typed: string): Option[] {
-  const begun = options.filter((option) => isBegun(option, typed));
-  const called = options.filter((option) => isCalled(option, typed));
-  const ranked = [...new Set([...called, ...fitting(options, typed), ...begun, ...options])];
+  const begun = options.filter((option) => matchesWordPrefixes(option, typed));
+  const exact = options.filter((option) => isCalled(option, typed));
+  const ranked = [...new Set([...exact, ...fitting(options, typed), ...begun, ...options])];
   return [...ranked.filter((option) => option.left !== true), ...ranked.filter((option) => option.left === true)];
 }
