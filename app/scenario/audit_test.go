@@ -12,19 +12,19 @@ import (
 	"holdfast/backend/engine/audit"
 )
 
-// TestHistoryIsVerifiedWithoutTheDevice exports a site's history, verifies it where there is no data folder, and alters one decision.
+// TestHistoryIsVerifiedWithoutTheDevice exports a site's history, verifies it without a data folder, and then tampers with one outcome.
 func TestHistoryIsVerifiedWithoutTheDevice(t *testing.T) {
 	t.Parallel()
 	folder := filepath.Join(t.TempDir(), "data")
-	succeed(t, "init", "--data", folder, "--site", "LYO", "--name", "Lyon office", "--person", "Ada Lovelace", "--starter", "--sample")
+	mustRun(t, "init", "--data", folder, "--site", "LYO", "--name", "Lyon office", "--person", "Ada Lovelace", "--starter", "--sample")
 	file := filepath.Join(t.TempDir(), "history.jsonl")
-	// The sample's contracts renew themselves meanwhile, so the history ends between two looks at the device.
+	// The sample contracts renew automatically meanwhile, so the export ends somewhere between two readings of the device's commits.
 	before := commitsOf(t, folder)
-	succeed(t, "audit", "export", file, "--data", folder)
+	mustRun(t, "audit", "export", file, "--data", folder)
 	after := commitsOf(t, folder)
 
 	nowhere := filepath.Join(t.TempDir(), "nowhere")
-	report := printed[audit.Report](t, "audit", "verify", file, "--data", nowhere)
+	report := mustRunJSON[audit.Report](t, "audit", "verify", file, "--data", nowhere)
 	if len(report.Spaces) != 2 || report.Spaces[0].Commits == 0 || report.Devices != 1 {
 		t.Errorf("%+v", report)
 	}
@@ -37,14 +37,14 @@ func TestHistoryIsVerifiedWithoutTheDevice(t *testing.T) {
 		t.Error("verifying made a data folder")
 	}
 
-	altered := alterDecision(t, file, 5)
-	end := holdfast(t, "audit", "verify", altered)
+	altered := tamperWithOutcome(t, file, 5)
+	end := runHoldfast(t, "audit", "verify", altered)
 	if end.code != 3 || !strings.Contains(end.stderr, "entry 5 of ") {
 		t.Errorf("the altered history ended with %d: %s", end.code, end.stderr)
 	}
 }
 
-// commitsOf gives how far each space of a folder has come.
+// commitsOf returns the last commit number of each space in a data folder.
 func commitsOf(t *testing.T, folder string) map[string]uint64 {
 	t.Helper()
 	commits := map[string]uint64{}
@@ -58,8 +58,9 @@ func commitsOf(t *testing.T, folder string) map[string]uint64 {
 	return commits
 }
 
-// alterDecision flips one bit of the decision in the entry with that number of the first space that has one, and gives the new file.
-func alterDecision(t *testing.T, file string, number uint64) string {
+// tamperWithOutcome flips one bit in the outcome of the entry with that number, in the first space that has one, and returns the new
+// file.
+func tamperWithOutcome(t *testing.T, file string, number uint64) string {
 	t.Helper()
 	whole, err := os.ReadFile(file)
 	if err != nil {

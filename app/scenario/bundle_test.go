@@ -10,8 +10,8 @@ import (
 	"holdfast/app/api"
 )
 
-// oneNode starts a node that agrees with itself, and two desktops of its site that are in touch with it.
-func oneNode(t *testing.T) *cluster {
+// startSingleNodeCluster starts one node and two desktops of its site that are connected to it.
+func startSingleNodeCluster(t *testing.T) *cluster {
 	t.Helper()
 	node := &device{name: "N", folder: filepath.Join(t.TempDir(), "data")}
 	node.args = []string{"node", "--listen", freeAddress(t), "--bootstrap", "--cluster", "Works", "--site", siteCode}
@@ -20,74 +20,74 @@ func oneNode(t *testing.T) *cluster {
 	c.a = c.join(t, "A", "Ada Lovelace")
 	c.b = c.join(t, "B", "Blaise Pascal")
 	c.a.create(t, map[string]any{"title": "The first one"})
-	awaitSame(t, c.everyone()...)
+	awaitConverged(t, c.allDevices()...)
 	return c
 }
 
-// TestWorkCrossesAnAirGap takes A's work to the others on a stick, and what they agreed on back, while A reaches nobody at all.
+// TestWorkCrossesAnAirGap carries A's edits to the others in an offline bundle, and their commits back, while A has no network at all.
 func TestWorkCrossesAnAirGap(t *testing.T) {
 	t.Parallel()
-	c := oneNode(t)
+	c := startSingleNodeCluster(t)
 	c.a.pause(t)
 	id := c.a.create(t, map[string]any{"title": "Typed where no network is"}).ID
-	c.a.say(t, id, "note", "The generator is out of fuel")
+	c.a.addComment(t, id, "note", "The generator is out of fuel")
 	if code := c.a.running.stop(t); code != 0 {
 		t.Fatalf("A ended with %d", code)
 	}
-	stick := filepath.Join(t.TempDir(), "work.bundle")
-	out := printed[api.BundleWritten](t, "bundle", "export", "--data", c.a.folder, stick)
-	if len(out.Parts) != 1 || out.Readers != 2 || waitingIn(out.Spaces) != 2 {
+	bundleFile := filepath.Join(t.TempDir(), "work.bundle")
+	out := mustRunJSON[api.BundleWritten](t, "bundle", "export", "--data", c.a.folder, bundleFile)
+	if len(out.Parts) != 1 || out.Readers != 2 || countPending(out.Spaces) != 2 {
 		t.Fatalf("A wrote %+v", out)
 	}
-	c.checkOutside(t, stick)
-	if end := holdfast(t, "bundle", "export", "--data", c.a.folder, stick); end.code != 1 || !strings.Contains(end.stderr, "already") {
+	c.checkBundleIsProtected(t, bundleFile)
+	if end := runHoldfast(t, "bundle", "export", "--data", c.a.folder, bundleFile); end.code != 1 || !strings.Contains(end.stderr, "already") {
 		t.Errorf("an existing file is not kept: %+v", end)
 	}
-	read := printed[api.BundleRead](t, "bundle", "import", "--data", c.b.folder, stick)
+	read := mustRunJSON[api.BundleRead](t, "bundle", "import", "--data", c.b.folder, bundleFile)
 	if len(read.Bundles) != 1 || !read.Bundles[0].Changed || read.Bundles[0].Person == nil || read.Bundles[0].Person.Title != "Ada Lovelace" ||
 		read.Bundles[0].Device.Name != "Desktop A" {
 		t.Fatalf("B read %+v", read)
 	}
 	others := []*device{c.nodes[0], c.b}
-	awaitSame(t, others...)
-	if again := succeed(t, "bundle", "import", "--data", c.b.folder, stick); !strings.Contains(again, "Nothing was changed.") {
+	awaitConverged(t, others...)
+	if again := mustRun(t, "bundle", "import", "--data", c.b.folder, bundleFile); !strings.Contains(again, "Nothing was changed.") {
 		t.Errorf("the second reading says %q", again)
 	}
 	for _, d := range others {
-		c.checkAgreed(t, d, id)
+		c.checkCommitted(t, d, id)
 	}
-	c.carryBack(t, id)
+	c.carryCommitsBack(t, id)
 }
 
-// carryBack brings what was agreed to A, which runs only for the commands, then lets it go on.
-func (c *cluster) carryBack(t *testing.T, id string) {
+// carryCommitsBack imports the commits on A, which runs only for those commands, and then starts it again.
+func (c *cluster) carryCommitsBack(t *testing.T, id string) {
 	t.Helper()
-	stick := filepath.Join(t.TempDir(), "agreed [1].bundle")
-	out := printed[api.BundleWritten](t, "bundle", "export", "--data", c.nodes[0].folder, "--for", "Desktop A", stick)
-	if agreedIn(out.Spaces) == 0 || agreedIn(out.Spaces) > 12 || waitingIn(out.Spaces) != 0 {
+	bundleFile := filepath.Join(t.TempDir(), "agreed [1].bundle")
+	out := mustRunJSON[api.BundleWritten](t, "bundle", "export", "--data", c.nodes[0].folder, "--for", "Desktop A", bundleFile)
+	if countCommitted(out.Spaces) == 0 || countCommitted(out.Spaces) > 12 || countPending(out.Spaces) != 0 {
 		t.Errorf("the node wrote %+v: it should begin where A was", out.Spaces)
 	}
-	look := printed[api.BundleRead](t, "bundle", "inspect", "--data", c.a.folder, stick)
-	if len(look.Bundles) != 1 || look.Bundles[0].Device.ID != c.deviceOf(t, c.nodes[0]) || agreedIn(look.Bundles[0].Spaces) != agreedIn(out.Spaces) {
+	look := mustRunJSON[api.BundleRead](t, "bundle", "inspect", "--data", c.a.folder, bundleFile)
+	if len(look.Bundles) != 1 || look.Bundles[0].Device.ID != c.deviceOf(t, c.nodes[0]) || countCommitted(look.Bundles[0].Spaces) != countCommitted(out.Spaces) {
 		t.Errorf("inspect says %+v", look)
 	}
-	succeed(t, "bundle", "import", "--data", c.a.folder, stick)
+	mustRun(t, "bundle", "import", "--data", c.a.folder, bundleFile)
 	c.a.start(t)
 	if state := get[api.SyncStatus](t, c.a, "/sync").State; state != "paused" {
 		t.Fatalf("A is %s, so what it shows may have come another way", state)
 	}
-	c.checkAgreed(t, c.a, id)
-	awaitSame(t, c.everyone()...)
-	if again := succeed(t, "bundle", "import", "--data", c.a.folder, stick); !strings.Contains(again, "Nothing was changed.") {
+	c.checkCommitted(t, c.a, id)
+	awaitConverged(t, c.allDevices()...)
+	if again := mustRun(t, "bundle", "import", "--data", c.a.folder, bundleFile); !strings.Contains(again, "Nothing was changed.") {
 		t.Errorf("the second reading says %q", again)
 	}
 	c.a.resume(t)
 	last := c.a.create(t, map[string]any{"title": "Back on the network"}).ID
-	awaitSame(t, c.everyone()...)
+	awaitConverged(t, c.allDevices()...)
 	if c.a.ticket(t, last).Number == nil {
 		t.Error("A does not go on")
 	}
-	denseNumbers(t, c.a, siteCode)
+	checkDenseNumbers(t, c.a, siteCode)
 }
 
 func (c *cluster) deviceOf(t *testing.T, d *device) string {
@@ -95,14 +95,14 @@ func (c *cluster) deviceOf(t *testing.T, d *device) string {
 	return get[api.SyncStatus](t, d, "/sync").Device.ID
 }
 
-// checkAgreed looks for A's ticket with its number, once, by Ada on A's device.
-func (c *cluster) checkAgreed(t *testing.T, d *device, id string) {
+// checkCommitted checks that A's ticket exists exactly once, with a number, created by Ada on A's device.
+func (c *cluster) checkCommitted(t *testing.T, d *device, id string) {
 	t.Helper()
 	view := d.ticket(t, id)
 	if view.Number == nil || view.Pending != 0 || view.CreatedBy == nil || view.CreatedBy.Title != "Ada Lovelace" {
 		t.Errorf("%s shows A's ticket as %+v", d.name, view.RecordView)
 	}
-	if notes := saidOn(&view, "note"); count(notes, "The generator is out of fuel") != 1 {
+	if notes := commentsOn(&view, "note"); countOccurrences(notes, "The generator is out of fuel") != 1 {
 		t.Errorf("%s shows the notes %q", d.name, notes)
 	}
 	var history struct {
@@ -116,20 +116,20 @@ func (c *cluster) checkAgreed(t *testing.T, d *device, id string) {
 	}
 }
 
-// checkOutside looks at the stick with a device of nobody, with one of others, and with damage.
-func (c *cluster) checkOutside(t *testing.T, stick string) {
+// checkBundleIsProtected tries the bundle on a device without a cluster, on a device of another cluster, and after damaging it.
+func (c *cluster) checkBundleIsProtected(t *testing.T, bundleFile string) {
 	t.Helper()
 	nobody := filepath.Join(t.TempDir(), "nobody")
-	text := succeed(t, "bundle", "inspect", "--data", nobody, stick)
+	text := mustRun(t, "bundle", "inspect", "--data", nobody, bundleFile)
 	if !strings.Contains(text, "part 1 of 1") || strings.Contains(text, "Ada") {
 		t.Errorf("from outside: %s", text)
 	}
 	if _, err := os.Stat(nobody); !os.IsNotExist(err) {
 		t.Error("looking at a file made a data folder")
 	}
-	stranger := foundSite(t, "STR", "Mallory")
+	stranger := initSite(t, "STR", "Mallory")
 	for _, command := range []string{"import", "inspect"} {
-		end := holdfast(t, "bundle", command, "--data", stranger, stick)
+		end := runHoldfast(t, "bundle", command, "--data", stranger, bundleFile)
 		if command == "import" && (end.code != 1 || !strings.Contains(end.stderr, "other_cluster")) {
 			t.Errorf("a stranger's import ended with %+v", end)
 		}
@@ -137,14 +137,14 @@ func (c *cluster) checkOutside(t *testing.T, stick string) {
 			t.Errorf("a stranger sees %s", end.stdout)
 		}
 	}
-	damaged := readFile(t, stick)
+	damaged := readFile(t, bundleFile)
 	damaged[len(damaged)/2] ^= 1
 	cut := filepath.Join(t.TempDir(), "cut.bundle")
-	writeFile(t, cut, readFile(t, stick)[:len(damaged)-7])
+	writeFile(t, cut, readFile(t, bundleFile)[:len(damaged)-7])
 	broken := filepath.Join(t.TempDir(), "broken.bundle")
 	writeFile(t, broken, damaged)
 	for file, code := range map[string]string{cut: "bundle_truncated", broken: "bundle_altered", c.b.args[0]: "not_found"} {
-		if end := holdfast(t, "bundle", "import", "--data", c.b.folder, file); end.code != 1 || !strings.Contains(end.stderr, code) {
+		if end := runHoldfast(t, "bundle", "import", "--data", c.b.folder, file); end.code != 1 || !strings.Contains(end.stderr, code) {
 			t.Errorf("%s: %+v", filepath.Base(file), end)
 		}
 	}
@@ -153,16 +153,16 @@ func (c *cluster) checkOutside(t *testing.T, stick string) {
 	}
 }
 
-// TestABundleInParts writes small parts and reads them in the wrong order, one of them damaged at first.
+// TestABundleInParts writes a bundle in small parts and reads them out of order, one of them damaged at first.
 func TestABundleInParts(t *testing.T) {
 	t.Parallel()
-	c := oneNode(t)
+	c := startSingleNodeCluster(t)
 	c.a.pause(t)
 	for i := range 9 {
-		c.a.create(t, map[string]any{"title": fmt.Sprintf("Long report %d", i), "description": noise(i)})
+		c.a.create(t, map[string]any{"title": fmt.Sprintf("Long report %d", i), "description": incompressibleText(i)})
 	}
 	folder := t.TempDir()
-	out := printed[api.BundleWritten](t, "bundle", "export", "--data", c.a.folder, "--part-size", "4MiB", filepath.Join(folder, "big"))
+	out := mustRunJSON[api.BundleWritten](t, "bundle", "export", "--data", c.a.folder, "--part-size", "4MiB", filepath.Join(folder, "big"))
 	if len(out.Parts) < 2 {
 		t.Fatalf("there are %d parts of %v", len(out.Parts), out.Parts)
 	}
@@ -171,24 +171,24 @@ func TestABundleInParts(t *testing.T) {
 	damaged := append([]byte{}, whole...)
 	damaged[1000] ^= 8
 	writeFile(t, first, damaged)
-	end := holdfast(t, "bundle", "import", "--data", c.b.folder, second, first)
+	end := runHoldfast(t, "bundle", "import", "--data", c.b.folder, second, first)
 	if end.code != 1 || !strings.Contains(end.stdout, "Missing: part 1. Here: 2") || !strings.Contains(end.stdout, "big.001 was refused") {
 		t.Fatalf("%+v", end)
 	}
-	if waiting := succeed(t, "bundle", "waiting", "--data", c.b.folder); !strings.Contains(waiting, "missing 1 of") {
+	if waiting := mustRun(t, "bundle", "waiting", "--data", c.b.folder); !strings.Contains(waiting, "missing 1 of") {
 		t.Errorf("waiting says %q", waiting)
 	}
 	writeFile(t, first, whole)
-	succeed(t, "bundle", "import", "--data", c.b.folder, filepath.Join(folder, "big"))
-	awaitSame(t, c.nodes[0], c.b)
-	awaitTotal(t, c.b, 10)
-	if waiting := succeed(t, "bundle", "waiting", "--data", c.b.folder); !strings.Contains(waiting, "No bundle waits") {
+	mustRun(t, "bundle", "import", "--data", c.b.folder, filepath.Join(folder, "big"))
+	awaitConverged(t, c.nodes[0], c.b)
+	awaitIncidentCount(t, c.b, 10)
+	if waiting := mustRun(t, "bundle", "waiting", "--data", c.b.folder); !strings.Contains(waiting, "No bundle waits") {
 		t.Errorf("waiting says %q", waiting)
 	}
 }
 
-// noise is a long text that does not get shorter by compressing it.
-func noise(seed int) string {
+// incompressibleText returns a long text that compression does not shorten.
+func incompressibleText(seed int) string {
 	text := make([]byte, 600<<10)
 	state := uint64(seed)*2654435761 + 88172645463325252
 	for i := range text {
@@ -200,36 +200,36 @@ func noise(seed int) string {
 	return string(text)
 }
 
-func waitingIn(spaces []api.BundleSpace) (n int) {
+func countPending(spaces []api.BundleSpace) (n int) {
 	for _, s := range spaces {
 		n += s.Waiting
 	}
 	return n
 }
 
-func agreedIn(spaces []api.BundleSpace) (n int) {
+func countCommitted(spaces []api.BundleSpace) (n int) {
 	for _, s := range spaces {
 		n += s.Agreed
 	}
 	return n
 }
 
-// TestABundleGoesIntoAFolder hands a stick around without a name for the file on it.
+// TestABundleGoesIntoAFolder passes a USB drive around without naming the file on it.
 func TestABundleGoesIntoAFolder(t *testing.T) {
 	t.Parallel()
-	founder := desktopOn("Founder", foundSite(t, siteCode, "Ada Lovelace"))
+	founder := newDesktop("Founder", initSite(t, siteCode, "Ada Lovelace"))
 	founder.start(t)
 	c := &cluster{nodes: []*device{founder}}
 	colleague := c.join(t, "Colleague", "Blaise Pascal")
 	colleague.pause(t)
 	offline := colleague.create(t, map[string]any{"title": "Written in the cellar"}).ID
-	stick := t.TempDir()
-	failure(t, "not_found", "bundle", "import", "--data", founder.folder, stick)
-	if said := succeed(t, "bundle", "export", "--data", colleague.folder, stick); !strings.Contains(said, stick) {
+	bundleFile := t.TempDir()
+	expectFailure(t, "not_found", "bundle", "import", "--data", founder.folder, bundleFile)
+	if said := mustRun(t, "bundle", "export", "--data", colleague.folder, bundleFile); !strings.Contains(said, bundleFile) {
 		t.Errorf("nobody is told where the bundle is: %s", said)
 	}
-	succeed(t, "bundle", "import", "--data", founder.folder, stick)
-	if !founder.shows(offline) {
+	mustRun(t, "bundle", "import", "--data", founder.folder, bundleFile)
+	if !founder.hasRecord(offline) {
 		t.Error("the ticket did not cross")
 	}
 }

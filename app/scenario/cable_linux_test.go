@@ -9,16 +9,16 @@ import (
 	"holdfast/app/api"
 )
 
-// TestTwoLaptopsOnACable puts two laptops that know each other from the office on a cable, with no node, no gateway and no names: what is pending on one is
-// seen on the other. Addresses are those of the office, which the two kept, or those that computers give themselves where nobody gives them any.
+// TestTwoLaptopsOnACable connects two laptops that know each other from the office by a cable, with no node, gateway or DNS. Each must
+// show the other's pending edits, whether they keep their office addresses or use link-local ones.
 func TestTwoLaptopsOnACable(t *testing.T) {
 	for name, addresses := range map[string][2]string{
 		"with the addresses that they had": {},
 		"with addresses of their own":      {"169.254.17.5/16", "169.254.201.9/16"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			t.Parallel() // most of the time the laptops wait for an answer that does not come
-			onACable(t, addresses)
+			t.Parallel() // The laptops mostly wait for connection timeouts.
+			testLaptopsOnCable(t, addresses)
 		})
 	}
 }
@@ -29,26 +29,26 @@ const (
 	office = "office"
 )
 
-func onACable(t *testing.T, own [2]string) {
-	yard := newYard(t)
-	if yard == nil {
+func testLaptopsOnCable(t *testing.T, own [2]string) {
+	rootHost := newRootHost(t)
+	if rootHost == nil {
 		return
 	}
-	yard.ip(t, "link add "+office+" type bridge", "link set "+office+" up")
+	rootHost.ip(t, "link add "+office+" type bridge", "link set "+office+" up")
 	var hosts [3]*host
 	for i := range hosts {
-		hosts[i] = yard.newHost(t)
+		hosts[i] = rootHost.newHost(t)
 		port := fmt.Sprintf("port%d", i)
-		yard.plug(t, port, hosts[i], outlet)
-		yard.ip(t, fmt.Sprintf("link set %s master %s", port, office))
-		hosts[i].ip(t, fmt.Sprintf("addr add %s/24 dev %s", officeAddress(i), outlet))
+		rootHost.plug(t, port, hosts[i], hostInterface)
+		rootHost.ip(t, fmt.Sprintf("link set %s master %s", port, office))
+		hosts[i].ip(t, fmt.Sprintf("addr add %s/24 dev %s", officeAddress(i), hostInterface))
 	}
 	c := &cluster{}
-	node := &device{name: "N1", folder: filepath.Join(t.TempDir(), "data"), within: hosts[2].enter}
+	node := &device{name: "N1", folder: filepath.Join(t.TempDir(), "data"), hostPrefix: hosts[2].enter}
 	node.args = []string{"node", "--listen", officeAddress(2) + ":7420", "--bootstrap", "--cluster", "Works", "--site", siteCode}
 	node.start(t)
 	c.nodes = []*device{node}
-	laptops := [2]*device{c.laptop(t, "A", "Ada Lovelace", hosts[0]), c.laptop(t, "B", "Blaise Pascal", hosts[1])}
+	laptops := [2]*device{c.joinLaptop(t, "A", "Ada Lovelace", hosts[0]), c.joinLaptop(t, "B", "Blaise Pascal", hosts[1])}
 	c.a, c.b = laptops[0], laptops[1]
 
 	hosts[0].plug(t, cable, hosts[1], cable)
@@ -56,51 +56,51 @@ func onACable(t *testing.T, own [2]string) {
 		if given != "" {
 			hosts[i].ip(t, fmt.Sprintf("addr add %s dev %s", given, cable))
 			laptops[i].running.kill(t)
-			laptops[i].start(t) // it listens there from now on, and says so
+			laptops[i].start(t) // From now on it listens there and advertises that address.
 		}
 	}
 	for _, d := range laptops {
-		await(t, d.name+" knows the other laptop", agreeTime, func() bool { return len(get[api.SyncStatus](t, d, "/sync").Peers) == 2 })
+		await(t, d.name+" knows the other laptop", syncTimeout, func() bool { return len(get[api.SyncStatus](t, d, "/sync").Peers) == 2 })
 	}
 	c.a.create(t, map[string]any{"title": "Written in the office"})
-	awaitSame(t, c.everyone()...)
+	awaitConverged(t, c.allDevices()...)
 
 	for i, h := range hosts[:2] {
-		lines := []string{fmt.Sprintf("addr flush dev %s", outlet), fmt.Sprintf("link set %s down", outlet)}
+		lines := []string{fmt.Sprintf("addr flush dev %s", hostInterface), fmt.Sprintf("link set %s down", hostInterface)}
 		if own[i] == "" {
 			lines = append(lines, fmt.Sprintf("addr add %s/30 dev %s", officeAddress(i), cable))
 		}
 		h.ip(t, lines...)
 	}
-	c.shareOverCable(t)
+	c.syncOverCable(t)
 
-	hosts[0].ip(t, fmt.Sprintf("link set %s up", outlet), fmt.Sprintf("addr add %s/24 dev %s", address(0, 21), outlet))
-	awaitSame(t, c.everyone()...)
-	denseNumbers(t, c.b, siteCode)
+	hosts[0].ip(t, fmt.Sprintf("link set %s up", hostInterface), fmt.Sprintf("addr add %s/24 dev %s", address(0, 21), hostInterface))
+	awaitConverged(t, c.allDevices()...)
+	checkDenseNumbers(t, c.b, siteCode)
 }
 
-// officeAddress gives the address of the laptops, which would also do on a network of four, and of the node in the office.
+// officeAddress returns the office address of laptop 0, laptop 1 or the node. The laptops' addresses also fit a subnet of four.
 func officeAddress(i int) string { return []string{address(0, 13), address(0, 14), address(0, 20)}[i] }
 
-func (c *cluster) laptop(t *testing.T, name, person string, on *host) *device {
+func (c *cluster) joinLaptop(t *testing.T, name, person string, on *host) *device {
 	t.Helper()
-	d := &device{name: name, folder: filepath.Join(t.TempDir(), "data"), within: on.enter}
+	d := &device{name: name, folder: filepath.Join(t.TempDir(), "data"), hostPrefix: on.enter}
 	d.args = []string{"serve", "--listen", "127.0.0.1:0", "--peers", "0.0.0.0:7420"}
 	d.run(t, "join", "--data", d.folder, c.nodes[0].invite(t, "desktop"), "--person", person, "--device", "Laptop "+name)
 	d.start(t)
 	return d
 }
 
-// shareOverCable lets each laptop write something that the other one shows, without any decision.
-func (c *cluster) shareOverCable(t *testing.T) {
+// syncOverCable checks that each laptop shows the other's edit without a node to commit it.
+func (c *cluster) syncOverCable(t *testing.T) {
 	t.Helper()
 	view := c.a.create(t, map[string]any{"title": "Written in the field, on A"})
-	took := await(t, "B shows A's pending ticket", agreeTime, func() bool { return c.b.shows(view.ID) })
+	took := await(t, "B shows A's pending ticket", syncTimeout, func() bool { return c.b.hasRecord(view.ID) })
 	t.Logf("on the cable, the other laptop showed it after %v", took)
-	c.b.say(t, view.ID, "note", "Read in the field, on B")
-	await(t, "A shows B's pending note", agreeTime, func() bool {
+	c.b.addComment(t, view.ID, "note", "Read in the field, on B")
+	await(t, "A shows B's pending note", syncTimeout, func() bool {
 		shown := c.a.ticket(t, view.ID)
-		return slices.Contains(saidOn(&shown, "note"), "Read in the field, on B")
+		return slices.Contains(commentsOn(&shown, "note"), "Read in the field, on B")
 	})
 	for _, d := range []*device{c.a, c.b} {
 		if shown := d.ticket(t, view.ID); shown.Number != nil || shown.Pending < 2 {

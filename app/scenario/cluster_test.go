@@ -21,7 +21,7 @@ type cluster struct {
 	a, b  *device
 }
 
-// startNodes starts three that vote, with a program; "" is that under test.
+// startNodes starts three voting nodes of a program; "" means the program under test.
 func startNodes(t *testing.T, program string) *cluster {
 	t.Helper()
 	c := &cluster{}
@@ -30,7 +30,7 @@ func startNodes(t *testing.T, program string) *cluster {
 		node.args = []string{"node", "--listen", freeAddress(t)}
 		if i == 0 {
 			node.args = append(node.args, "--bootstrap", "--cluster", "Works", "--site", siteCode)
-			if program == "" { // the releases begin with that calendar anyway, and have no flag for it
+			if program == "" { // Earlier releases start with that calendar anyway and have no flag for it.
 				node.args = append(node.args, "--berlin-calendar")
 			}
 		} else {
@@ -39,41 +39,41 @@ func startNodes(t *testing.T, program string) *cluster {
 		node.start(t)
 		c.nodes = append(c.nodes, node)
 	}
-	c.giveVotes(t)
+	c.promoteAllNodes(t)
 	return c
 }
 
-// startCluster starts the nodes and lets both desktops join.
+// startCluster starts the nodes and joins both desktops.
 func startCluster(t *testing.T) *cluster {
 	t.Helper()
 	c := startNodes(t, "")
 	c.a = c.join(t, "A", "Ada Lovelace")
 	c.b = c.join(t, "B", "Blaise Pascal")
-	await(t, "both desktops know both people", agreeTime, func() bool {
+	await(t, "both desktops know both people", syncTimeout, func() bool {
 		return !slices.ContainsFunc([]*device{c.a, c.b}, func(d *device) bool { return get[api.Page](t, d, "/people").Total != 2 })
 	})
 	return c
 }
 
-// invite makes an invite with the command.
+// invite creates an invite with the command line.
 func (d *device) invite(t *testing.T, role string, more ...string) string {
 	t.Helper()
-	return printed[api.Invite](t, append([]string{"invite", "--data", d.folder, "--role", role}, more...)...).Text
+	return mustRunJSON[api.Invite](t, append([]string{"invite", "--data", d.folder, "--role", role}, more...)...).Text
 }
 
-// join makes a desktop of the cluster and starts it.
+// join adds a desktop to the cluster and starts it.
 func (c *cluster) join(t *testing.T, name, person string) *device {
 	t.Helper()
-	d := desktopOn(name, filepath.Join(t.TempDir(), "data"))
-	succeed(t, "join", "--data", d.folder, c.nodes[0].invite(t, "desktop"), "--person", person, "--device", "Desktop "+name)
+	d := newDesktop(name, filepath.Join(t.TempDir(), "data"))
+	mustRun(t, "join", "--data", d.folder, c.nodes[0].invite(t, "desktop"), "--person", person, "--device", "Desktop "+name)
 	d.start(t)
 	return d
 }
 
-// giveVotes waits until all three nodes vote.
-func (c *cluster) giveVotes(t *testing.T) {
+// promoteAllNodes promotes the nodes until all three are voters.
+func (c *cluster) promoteAllNodes(t *testing.T) {
 	t.Helper()
-	await(t, "three nodes vote", agreeTime, func() bool {
+	await(t, "three nodes vote", syncTimeout, func() bool {
 		var members api.Members
 		if c.nodes[0].try(http.MethodGet, "/sync/members", nil, &members) != nil || len(members.Members) != 3 {
 			return false
@@ -84,17 +84,17 @@ func (c *cluster) giveVotes(t *testing.T) {
 				votes++
 				continue
 			}
-			// Before it has caught up, a node gets no vote; it is asked again.
+			// Promotion fails until a node has caught up, so it is retried.
 			_ = c.nodes[0].try(http.MethodPost, "/sync/members/"+member.ID+"/promote", nil, nil)
 		}
 		return votes == 3
 	})
 }
 
-// leader gives the node that leads and the others.
+// leader waits for a leader and returns it and the other nodes.
 func (c *cluster) leader(t *testing.T) (leads *device, others []*device) {
 	t.Helper()
-	await(t, "a node leads", agreeTime, func() bool {
+	await(t, "a node leads", syncTimeout, func() bool {
 		members := get[api.Members](t, c.nodes[0], "/sync/members").Members
 		i := slices.IndexFunc(members, func(m api.Member) bool { return m.Leader })
 		if i < 0 {
@@ -113,31 +113,31 @@ func (c *cluster) leader(t *testing.T) (leads *device, others []*device) {
 	return leads, others
 }
 
-func (c *cluster) everyone() []*device { return append(slices.Clone(c.nodes), c.a, c.b) }
+func (c *cluster) allDevices() []*device { return append(slices.Clone(c.nodes), c.a, c.b) }
 
-// standing is how far a device is in one space.
-type standing struct{ generation, commit, digest string }
+// frontier is a device's position in one space.
+type frontier struct{ generation, commit, digest string }
 
-// standings gives how far a device is in every space, and how many edits wait there.
-func (d *device) standings() (map[string]standing, int, error) {
+// frontiers returns a device's position in every space, and its number of pending edits.
+func (d *device) frontiers() (map[string]frontier, int, error) {
 	var status api.Status
 	if err := d.try(http.MethodGet, "/status", nil, &status); err != nil {
 		return nil, 0, err
 	}
-	spaces := map[string]standing{}
+	spaces := map[string]frontier{}
 	for _, space := range status.Spaces {
-		spaces[space.Space] = standing{space.Generation, space.Commit, space.Digest}
+		spaces[space.Space] = frontier{space.Generation, space.Commit, space.Digest}
 	}
 	return spaces, status.Waiting, nil
 }
 
-// awaitSame waits until nothing waits anywhere and all devices hold the same, by digest, in every space.
-func awaitSame(t *testing.T, devices ...*device) {
+// awaitConverged waits until no edits are pending and all devices have the same digest in every space.
+func awaitConverged(t *testing.T, devices ...*device) {
 	t.Helper()
-	awaitSameWithin(t, agreeTime, devices...)
+	awaitConvergedWithin(t, syncTimeout, devices...)
 }
 
-func awaitSameWithin(t *testing.T, deadline time.Duration, devices ...*device) {
+func awaitConvergedWithin(t *testing.T, deadline time.Duration, devices ...*device) {
 	t.Helper()
 	last := ""
 	defer func() {
@@ -152,10 +152,10 @@ func awaitSameWithin(t *testing.T, deadline time.Duration, devices ...*device) {
 	}()
 	await(t, "all devices hold the same", deadline, func() bool {
 		last = ""
-		var first map[string]standing
+		var first map[string]frontier
 		same := true
 		for _, d := range devices {
-			spaces, waiting, err := d.standings()
+			spaces, waiting, err := d.frontiers()
 			last += fmt.Sprintf("%s: waiting %d, %v, %v\n", d.name, waiting, spaces, err)
 			if first == nil {
 				first = spaces

@@ -12,7 +12,7 @@ import (
 	"holdfast/app/api"
 )
 
-// commands are all that people may type.
+// commands lists every subcommand of the program.
 var commands = []string{
 	"init",
 	"serve",
@@ -41,12 +41,12 @@ var commands = []string{
 
 func TestEveryCommandExplainsItself(t *testing.T) {
 	t.Parallel()
-	overview := succeed(t, "--help")
+	overview := mustRun(t, "--help")
 	for _, command := range commands {
 		if !strings.Contains(overview, "\n  "+command+" ") {
 			t.Errorf("holdfast --help does not name %s", command)
 		}
-		help := succeed(t, command, "--help")
+		help := mustRun(t, command, "--help")
 		for _, part := range []string{"Usage:", "holdfast " + command, "--data", "--json"} {
 			if !strings.Contains(help, part) {
 				t.Errorf("%s --help does not say %q", command, part)
@@ -65,7 +65,7 @@ func TestWrongCommandLines(t *testing.T) {
 		{"bundle", "frobnicate"}, {"bundle", "export"}, {"bundle", "import"}, {"bundle", "inspect"},
 		{"bundle", "export", "x", "--part-size", "many"}, {"bundle", "export", "x", "--part-size", "1MB"}, {"bundle", "export", "x", "--commits", "some"},
 	} {
-		end := holdfast(t, append(args, "--data", folder)...)
+		end := runHoldfast(t, append(args, "--data", folder)...)
 		if end.code != 2 || end.stdout != "" || !strings.Contains(end.stderr, "See holdfast --help.") {
 			t.Errorf("holdfast %q ended with %d, %q, %q; want 2 and a hint", args, end.code, end.stdout, end.stderr)
 		}
@@ -74,17 +74,17 @@ func TestWrongCommandLines(t *testing.T) {
 
 func TestVersionAndDescription(t *testing.T) {
 	t.Parallel()
-	if text := succeed(t, "version"); !strings.HasPrefix(text, "holdfast ") {
+	if text := mustRun(t, "version"); !strings.HasPrefix(text, "holdfast ") {
 		t.Errorf("version says %q", text)
 	}
-	if printed[map[string]string](t, "version")["version"] == "" {
+	if mustRunJSON[map[string]string](t, "version")["version"] == "" {
 		t.Error("version --json has no version")
 	}
 	var description struct {
 		OpenAPI string         `json:"openapi"`
 		Paths   map[string]any `json:"paths"`
 	}
-	if err := json.Unmarshal([]byte(succeed(t, "openapi")), &description); err != nil {
+	if err := json.Unmarshal([]byte(mustRun(t, "openapi")), &description); err != nil {
 		t.Fatal(err)
 	}
 	if !strings.HasPrefix(description.OpenAPI, "3.1") || description.Paths[api.Base+"/tickets"] == nil {
@@ -95,7 +95,7 @@ func TestVersionAndDescription(t *testing.T) {
 func TestSampleTicketsBringWhatTheyAreAbout(t *testing.T) {
 	t.Parallel()
 	folder := filepath.Join(t.TempDir(), "data")
-	if said := succeed(t, "init", "--data", folder, "--site", "LYO", "--name", "Lyon office", "--person", "Ada Lovelace", "--sample"); !strings.Contains(
+	if said := mustRun(t, "init", "--data", folder, "--site", "LYO", "--name", "Lyon office", "--person", "Ada Lovelace", "--sample"); !strings.Contains(
 		said,
 		"starter pack",
 	) {
@@ -110,7 +110,7 @@ func TestFirstRunWithStarterPack(t *testing.T) {
 	t.Parallel()
 	folder := filepath.Join(t.TempDir(), "data")
 	args := []string{"init", "--data", folder, "--site", "LYO", "--name", "Lyon office", "--person", "Ada Lovelace", "--starter", "--sample"}
-	setup := printed[api.Setup](t, args...)
+	setup := mustRunJSON[api.Setup](t, args...)
 	if !setup.Ready || setup.Site == nil || setup.Site.Code != "LYO" || setup.Person == nil || setup.Person.Title != "Ada Lovelace" {
 		t.Errorf("init says %+v", setup)
 	}
@@ -120,25 +120,25 @@ func TestFirstRunWithStarterPack(t *testing.T) {
 			t.Errorf("the starter pack has nothing of kind %s: %v", kind, status.Records)
 		}
 	}
-	if end := holdfast(t, args...); end.code != 1 || !strings.Contains(end.stderr, "(conflict: ") {
+	if end := runHoldfast(t, args...); end.code != 1 || !strings.Contains(end.stderr, "(conflict: ") {
 		t.Errorf("a second site on the folder ended with %d: %s", end.code, end.stderr)
 	}
 }
 
-// TestCommandsWithAndWithoutARunningProgram runs the same commands on a folder that nobody has open and on one that is served.
+// TestCommandsWithAndWithoutARunningProgram runs the same commands on a closed data folder and on one that is being served.
 func TestCommandsWithAndWithoutARunningProgram(t *testing.T) {
 	t.Parallel()
-	folder := foundSite(t, "LYO", "Ada Lovelace", "--starter", "--sample")
-	alone := useCommands(t, folder)
-	d := desktopOn("desktop", folder)
+	folder := initSite(t, "LYO", "Ada Lovelace", "--starter", "--sample")
+	alone := runEachCommand(t, folder)
+	d := newDesktop("desktop", folder)
 	d.start(t)
-	served := useCommands(t, folder)
+	served := runEachCommand(t, folder)
 	if fmt.Sprint(alone) != fmt.Sprint(served) {
 		t.Errorf("commands say %v of a folder that nobody has open and %v of one that is served", alone, served)
 	}
 	made := d.create(t, map[string]any{"title": "Made while the program runs"})
 	found := false
-	for _, line := range exported(t, folder) {
+	for _, line := range readExport(t, folder) {
 		found = found || line["id"] == made.ID
 	}
 	if !found {
@@ -152,8 +152,8 @@ func TestCommandsWithAndWithoutARunningProgram(t *testing.T) {
 	}
 }
 
-// useCommands uses each command once and gives how many records there are.
-func useCommands(t *testing.T, folder string) map[string]int {
+// runEachCommand runs each command once and returns the record counts.
+func runEachCommand(t *testing.T, folder string) map[string]int {
 	t.Helper()
 	status := statusOf(t, folder)
 	if !slices.Contains([]string{"up_to_date", "sharing"}, status.State) || !status.Embedded || len(status.Spaces) < 2 ||
@@ -165,23 +165,23 @@ func useCommands(t *testing.T, folder string) map[string]int {
 			t.Errorf("status says of a space %+v", space)
 		}
 	}
-	if text := succeed(t, "status", "--data", folder); !strings.Contains(text, "SPACE") || !strings.Contains(text, "incident") {
+	if text := mustRun(t, "status", "--data", folder); !strings.Contains(text, "SPACE") || !strings.Contains(text, "incident") {
 		t.Errorf("status prints %q", text)
 	}
-	members := printed[api.Members](t, "members", "--data", folder).Members
+	members := mustRunJSON[api.Members](t, "members", "--data", folder).Members
 	if len(members) != 1 || !members[0].Voter {
 		t.Errorf("members are %+v, want this device alone", members)
 	}
-	invite := printed[api.Invite](t, "invite", "--data", folder, "--role", "desktop")
+	invite := mustRunJSON[api.Invite](t, "invite", "--data", folder, "--role", "desktop")
 	if invite.Text == "" || len(invite.Addresses) == 0 || invite.Role != "desktop" {
 		t.Errorf("the invite is %+v", invite)
 	}
-	for _, check := range printed[api.Checkup](t, "doctor", "--data", folder).Checks {
+	for _, check := range mustRunJSON[api.Checkup](t, "doctor", "--data", folder).Checks {
 		if !check.OK {
 			t.Errorf("the doctor finds %s: %s", check.Name, check.Sentence)
 		}
 	}
-	if lines := exported(t, folder); len(lines) == 0 || !strings.HasPrefix(succeed(t, "export", "--data", folder, "-"), `{"format":`) {
+	if lines := readExport(t, folder); len(lines) == 0 || !strings.HasPrefix(mustRun(t, "export", "--data", folder, "-"), `{"format":`) {
 		t.Errorf("the export has %d lines", len(lines))
 	}
 	if again := importLog(t, folder, incidentLog, "--dry-run"); again.Plan.Steps != loggedSteps {
@@ -192,29 +192,29 @@ func useCommands(t *testing.T, folder string) map[string]int {
 
 func TestSecondProgramOnOneFolder(t *testing.T) {
 	t.Parallel()
-	folder := foundSite(t, "LYO", "Ada Lovelace")
-	first := desktopOn("first", folder)
+	folder := initSite(t, "LYO", "Ada Lovelace")
+	first := newDesktop("first", folder)
 	first.start(t)
 	id := first.create(t, map[string]any{"title": "Made before the second one"}).ID
 	for _, args := range [][]string{
 		{"serve", "--data", folder, "--listen", "127.0.0.1:0", "--peers", "127.0.0.1:0"},
 		{"node", "--data", folder, "--listen", "127.0.0.1:0"},
 	} {
-		failure(t, "in_use", args...)
+		expectFailure(t, "in_use", args...)
 	}
-	if !first.shows(id) {
+	if !first.hasRecord(id) {
 		t.Error("the first program no longer shows its ticket")
 	}
-	first.say(t, id, "note", "Still here")
-	if notes := succeed(t, "status", "--data", folder); !strings.Contains(notes, "incident") {
+	first.addComment(t, id, "note", "Still here")
+	if notes := mustRun(t, "status", "--data", folder); !strings.Contains(notes, "incident") {
 		t.Error("commands no longer reach the first program")
 	}
 }
 
-// TestPeopleAreListedWithWhatTheyMayDoAndWhereTheyWork looks at the list that the people screen shows.
+// This checks the list that the People screen shows.
 func TestPeopleAreListedWithWhatTheyMayDoAndWhereTheyWork(t *testing.T) {
 	t.Parallel()
-	d := desktopOn("desktop", foundSite(t, "LYO", "Ada Lovelace"))
+	d := newDesktop("desktop", initSite(t, "LYO", "Ada Lovelace"))
 	d.start(t)
 	var made api.RecordView
 	d.call(
@@ -225,7 +225,7 @@ func TestPeopleAreListedWithWhatTheyMayDoAndWhereTheyWork(t *testing.T) {
 		&made,
 	)
 	var people map[string]string
-	await(t, "two people are listed", agreeTime, func() bool { // lists follow what is stored
+	await(t, "two people are listed", syncTimeout, func() bool { // Lists lag behind the store.
 		people = map[string]string{}
 		for _, row := range d.list(t, "/people") {
 			slices.Sort(row.Roles)

@@ -14,7 +14,7 @@ import (
 
 func TestADamagedAttachmentIsNotServedAndComesBackFromAPeer(t *testing.T) {
 	t.Parallel()
-	a := desktopOn("Founder", foundSite(t, siteCode, "Ada Lovelace"))
+	a := newDesktop("Founder", initSite(t, siteCode, "Ada Lovelace"))
 	a.start(t)
 	b := (&cluster{nodes: []*device{a}}).join(t, "Laptop", "Blaise Pascal")
 	content := bytes.Repeat([]byte("invoice "), 1000)
@@ -23,7 +23,7 @@ func TestADamagedAttachmentIsNotServedAndComesBackFromAPeer(t *testing.T) {
 	a.call(t, http.MethodPut, path+"/bytes", map[string]any{"offset": 0, "data": content}, nil)
 	a.call(t, http.MethodPost, path+"/attach", map[string]any{"name": "invoice.txt", "size": len(content), "media": "text/plain"}, nil)
 	awaitFile := func(d *device) {
-		await(t, d.name+" has the file", agreeTime, func() bool {
+		await(t, d.name+" has the file", syncTimeout, func() bool {
 			var all api.Attachments
 			return d.try(http.MethodGet, files, nil, &all) == nil && len(all.Attachments) == 1 && all.Attachments[0].State == api.FileHere
 		})
@@ -33,55 +33,55 @@ func TestADamagedAttachmentIsNotServedAndComesBackFromAPeer(t *testing.T) {
 	name := hex.EncodeToString(sum[:])
 	for _, d := range []*device{a, b} {
 		flipBit(t, filepath.Join(d.folder, "store", "blobs", name[:2], name), 4000)
-		if said := d.refused(t, "not_found", http.MethodGet, path+"/content", nil); !strings.Contains(said, "damaged") {
+		if said := d.expectRefusal(t, "not_found", http.MethodGet, path+"/content", nil); !strings.Contains(said, "damaged") {
 			t.Errorf("%s says %q", d.name, said)
 		}
 		awaitFile(d)
-		if !bytes.Equal(d.read(t, path+"/content"), content) {
+		if !bytes.Equal(d.getRaw(t, path+"/content"), content) {
 			t.Errorf("%s serves other content", d.name)
 		}
 	}
 
 	b.running.stop(t)
 	flipBit(t, filepath.Join(a.folder, "store", "blobs", name[:2], name), 0)
-	succeed(t, "recovery-key", "--data", a.folder)
-	if said := succeed(t, "backup", "--data", a.folder, filepath.Join(t.TempDir(), "backup.age")); !strings.Contains(said, "1 damaged attachment") {
+	mustRun(t, "recovery-key", "--data", a.folder)
+	if said := mustRun(t, "backup", "--data", a.folder, filepath.Join(t.TempDir(), "backup.age")); !strings.Contains(said, "1 damaged attachment") {
 		t.Errorf("the backup says %q", said)
 	}
-	doctor := holdfast(t, "doctor", "--data", a.folder)
+	doctor := runHoldfast(t, "doctor", "--data", a.folder)
 	if doctor.code == 0 || !strings.Contains(doctor.stdout, `"invoice.txt" of INC-`) || strings.Contains(doctor.stdout, "is whole") {
 		t.Errorf("the doctor exits with %d and says %q", doctor.code, doctor.stdout)
 	}
 	b.start(t)
 	awaitFile(a)
-	succeed(t, "doctor", "--data", a.folder)
+	mustRun(t, "doctor", "--data", a.folder)
 }
 
 func TestTheOnlyNodeRepairsAFlippedBitInItsRaftLog(t *testing.T) {
 	t.Parallel()
-	server := &device{name: "Server", folder: foundSite(t, siteCode, "Ada Lovelace"), args: []string{"node", "--listen", freeAddress(t)}}
-	for _, d := range []*device{desktopOn("Desktop", foundSite(t, siteCode, "Ada Lovelace")), server} {
+	server := &device{name: "Server", folder: initSite(t, siteCode, "Ada Lovelace"), args: []string{"node", "--listen", freeAddress(t)}}
+	for _, d := range []*device{newDesktop("Desktop", initSite(t, siteCode, "Ada Lovelace")), server} {
 		d.start(t)
-		d.numbered(t, "Before the damage")
+		d.createNumbered(t, "Before the damage")
 		d.running.stop(t)
 		path := filepath.Join(d.folder, "raft", "log")
-		raw := readFile(t, path) // free pages hold stale copies of the entry, so each copy gets its flipped bit
+		raw := readFile(t, path) // Free pages hold stale copies of the entry, so every copy gets a flipped bit.
 		writeFile(t, path, bytes.ReplaceAll(raw, []byte("Before the damage"), []byte("Cefore the damage")))
 		d.start(t)
-		if number := d.numbered(t, "After the damage"); !strings.HasSuffix(number, "02") {
+		if number := d.createNumbered(t, "After the damage"); !strings.HasSuffix(number, "02") {
 			t.Errorf("%s: the second ticket is %s", d.name, number)
 		}
 	}
 }
 
-// numbered creates a ticket and waits for its number.
-func (d *device) numbered(t *testing.T, title string) string {
+// createNumbered creates a ticket and waits for its number.
+func (d *device) createNumbered(t *testing.T, title string) string {
 	t.Helper()
 	return d.awaitNumber(t, d.create(t, map[string]any{"title": title}).ID)
 }
 
 func (d *device) awaitNumber(t *testing.T, id string) string {
 	t.Helper()
-	await(t, "the ticket has a number on "+d.name, agreeTime, func() bool { return d.shows(id) && d.ticket(t, id).Number != nil })
+	await(t, "the ticket has a number on "+d.name, syncTimeout, func() bool { return d.hasRecord(id) && d.ticket(t, id).Number != nil })
 	return *d.ticket(t, id).Number
 }

@@ -17,46 +17,47 @@ import (
 	"holdfast/app/browser"
 )
 
-// device is one data folder and, while it runs, the Holdfast on it.
+// device is a data folder and the Holdfast process that runs on it.
 type device struct {
-	name    string
-	folder  string
-	args    []string // how it is started
-	within  []string // the command that puts it on a host of its own; nil: it runs on this one
-	program string   // another one than that under test; "": that one
-	running *process
-	ready   readiness
-	http    *http.Client
-	person  string // who works here, once the device belongs to a site
+	name       string
+	folder     string
+	args       []string // the arguments that start it
+	hostPrefix []string // the command prefix that runs it on a host of its own; nil means this one
+	program    string   // the executable; "" means the program under test
+	running    *process
+	ready      readiness
+	observed   *observations // of the test that started it
+	http       *http.Client
+	person     string // the user's ID, once the device belongs to a site
 }
 
-// by gives what the device's commands begin with.
-func (d *device) by() []string {
+// commandPrefix returns the words that precede the arguments of the device's commands.
+func (d *device) commandPrefix() []string {
 	if d.program != "" {
-		return append(slices.Clip(d.within), d.program)
+		return append(slices.Clip(d.hostPrefix), d.program)
 	}
-	return underTest(d.within)
+	return programUnderTest(d.hostPrefix)
 }
 
 // start starts the device and waits until it can be used.
 func (d *device) start(t *testing.T) {
 	t.Helper()
 	file := readyFile(t)
-	d.running = launchBy(t, d.by(), append(append([]string{}, d.args...), "--data", d.folder, "--ready", file)...)
+	d.running = launchWith(t, d.commandPrefix(), append(append([]string{}, d.args...), "--data", d.folder, "--ready", file)...)
 	d.connect(t, file)
 }
 
-// connect waits for the file of --ready and makes the way to what runs.
+// connect waits for the --ready file and sets up the HTTP client.
 func (d *device) connect(t *testing.T, file string) {
 	t.Helper()
-	d.ready = d.running.awaitReady(t, file)
+	d.ready, d.observed = d.running.awaitReady(t, file), observationsOf(t)
 	d.http = &http.Client{Transport: &http.Transport{MaxIdleConnsPerHost: 16}}
-	if d.within != nil { // its loopback address is not ours
-		way, running := browser.DialControl(t.Context(), d.folder)
+	if d.hostPrefix != nil { // Its loopback address is in another network namespace.
+		transport, running := browser.DialControl(t.Context(), d.folder)
 		if !running {
 			t.Fatalf("%s is ready and cannot be reached", d.name)
 		}
-		d.http.Transport = way
+		d.http.Transport = transport
 	}
 	t.Cleanup(d.http.CloseIdleConnections)
 	var me api.Me
@@ -65,29 +66,29 @@ func (d *device) connect(t *testing.T, file string) {
 	}
 }
 
-// run runs a command on the device's host, which has to work.
+// run runs a command on the device's host and fails the test unless it succeeds.
 func (d *device) run(t *testing.T, args ...string) string {
 	t.Helper()
-	end := holdfastBy(t, d.by(), args...)
+	end := runHoldfastWith(t, d.commandPrefix(), args...)
 	if end.code != 0 {
 		t.Fatalf("%s: holdfast %q ended with %d: %s", d.name, args, end.code, end.stderr)
 	}
 	return end.stdout
 }
 
-// ticketOf gives the fields of a ticket with what every new one needs beside its own: somebody who called, and how.
-func (d *device) ticketOf(fields map[string]any) map[string]any {
+// ticketRequest returns the body that creates a ticket with the given fields and a default requester and channel.
+func (d *device) ticketRequest(fields map[string]any) map[string]any {
 	all := map[string]any{"caller": d.person, "channel": "phone"}
 	maps.Copy(all, fields)
 	return map[string]any{"fields": all}
 }
 
-// problem is an answer that says what went wrong.
-type problem struct{ api.Failure }
+// apiError is an error response of the API.
+type apiError struct{ api.Failure }
 
-func (p *problem) Error() string { return p.Code + ": " + p.Detail }
+func (p *apiError) Error() string { return p.Code + ": " + p.Detail }
 
-// try calls the API; a problem is given as such.
+// try calls the API. It returns an error response as an *apiError.
 func (d *device) try(method, path string, in, out any) error {
 	var content io.Reader
 	if in != nil {
@@ -103,21 +104,25 @@ func (d *device) try(method, path string, in, out any) error {
 	}
 	request.Header.Set("Authorization", "Bearer "+d.ready.Token)
 	request.Header.Set("Content-Type", "application/json")
+	source := d.name + ": " + method + " " + path
 	response, err := d.http.Do(request)
 	if err != nil {
+		d.observed.record(source, err)
 		return err
 	}
 	defer response.Body.Close()
 	raw, err := io.ReadAll(response.Body)
 	if err != nil {
+		d.observed.record(source, err)
 		return err
 	}
+	d.observed.record(source, response.Status+" "+string(raw))
 	if response.StatusCode >= http.StatusBadRequest {
-		said := &problem{}
-		if err := json.Unmarshal(raw, &said.Failure); err != nil {
+		refusal := &apiError{}
+		if err := json.Unmarshal(raw, &refusal.Failure); err != nil {
 			return err
 		}
-		return said
+		return refusal
 	}
 	if out == nil {
 		return nil
@@ -125,7 +130,7 @@ func (d *device) try(method, path string, in, out any) error {
 	return json.Unmarshal(raw, out)
 }
 
-// call calls the API and has to succeed.
+// call calls the API and fails the test on any error.
 func (d *device) call(t *testing.T, method, path string, in, out any) {
 	t.Helper()
 	if err := d.try(method, path, in, out); err != nil {
@@ -133,7 +138,7 @@ func (d *device) call(t *testing.T, method, path string, in, out any) {
 	}
 }
 
-// get reads something that has to be there.
+// get decodes the response to a GET request and fails the test on any error.
 func get[T any](t *testing.T, d *device, path string) T {
 	t.Helper()
 	var value T
@@ -141,15 +146,15 @@ func get[T any](t *testing.T, d *device, path string) T {
 	return value
 }
 
-// refused calls the API and has to be refused with the code.
-func (d *device) refused(t *testing.T, code, method, path string, in any) string {
+// expectRefusal calls the API, fails the test unless it is refused with the code, and returns the error's detail.
+func (d *device) expectRefusal(t *testing.T, code, method, path string, in any) string {
 	t.Helper()
 	err := d.try(method, path, in, nil)
-	var said *problem
-	if !errors.As(err, &said) || said.Code != code {
+	var refusal *apiError
+	if !errors.As(err, &refusal) || refusal.Code != code {
 		t.Fatalf("%s: %s %s gave %v, want the problem %s", d.name, method, path, err, code)
 	}
-	return said.Detail
+	return refusal.Detail
 }
 
 func (d *device) pause(t *testing.T) {
@@ -165,21 +170,21 @@ func (d *device) resume(t *testing.T) {
 	d.call(t, http.MethodPost, "/sync/resume", nil, nil)
 }
 
-// foundSite makes a data folder with a site of its own.
-func foundSite(t *testing.T, code, person string, more ...string) string {
+// initSite creates a data folder with a new site.
+func initSite(t *testing.T, code, person string, more ...string) string {
 	t.Helper()
 	folder := filepath.Join(t.TempDir(), "data")
 	args := []string{"init", "--data", folder, "--site", code, "--name", "Office " + code, "--person", person, "--berlin-calendar"}
-	succeed(t, append(args, more...)...)
+	mustRun(t, append(args, more...)...)
 	return folder
 }
 
-// desktopOn is a desktop that serves its interface on a folder; it is not started.
-func desktopOn(name, folder string) *device {
+// newDesktop returns a desktop for a data folder, without starting it.
+func newDesktop(name, folder string) *device {
 	return &device{name: name, folder: folder, args: []string{"serve", "--listen", "127.0.0.1:0", "--peers", "127.0.0.1:0"}}
 }
 
-// freeAddress gives an address of this computer that nobody listens on at the moment.
+// freeAddress returns a loopback address that nothing listens on.
 func freeAddress(t *testing.T) string {
 	t.Helper()
 	listener, err := net.Listen("tcp4", "127.0.0.1:0")
@@ -187,7 +192,7 @@ func freeAddress(t *testing.T) string {
 		t.Fatal(err)
 	}
 	defer listener.Close()
-	// A port whose side has closed a connection first is given to nobody who asks for any port, for a minute.
+	// Closing the listening side first leaves the port in TIME_WAIT, so the system does not assign it to anyone else for a minute.
 	calling, err := net.Dial("tcp4", listener.Addr().String())
 	if err != nil {
 		t.Fatal(err)

@@ -14,26 +14,26 @@ import (
 
 const (
 	diskBytes   = 256 << 20
-	nearlyFull  = 72 << 20 // less than the store keeps free for what it must still write
-	fullToOpen  = 24 << 20 // less than it needs to be opened at all
+	nearlyFull  = 72 << 20 // less than the store reserves for its outstanding writes
+	fullToOpen  = 24 << 20 // less than the store needs to open at all
 	longWords   = 20_000
 	savesUpTo   = 400
 	mountScript = `mount -t tmpfs -o size=` + "%d" + ` none "$1" && echo mounted && exec sleep infinity`
 )
 
-// smallDisk is a disk of its own that only the programs of this test see.
+// smallDisk is a file system that only this test's programs see.
 type smallDisk struct {
-	folder string // as those programs see it
-	inside string // the same, as the test sees it
+	folder string // the path as those programs see it
+	inside string // the same path as the test sees it
 }
 
-// mountSmallDisk makes a disk in a mount namespace of its own, and has everything that the test starts run there. It gives nil where this computer allows
-// nobody to mount: without such a disk there is nothing that could be full.
+// mountSmallDisk mounts a file system in a new mount namespace, in which everything that the test starts will run. It returns nil if
+// this computer does not allow mounting, in which case no disk can be filled.
 func mountSmallDisk(t *testing.T) *smallDisk {
 	t.Helper()
 	folder := t.TempDir()
 	holder := exec.Command("sh", "-c", fmt.Sprintf(mountScript, diskBytes), "sh", folder)
-	holder.SysProcAttr = ownGroup()
+	holder.SysProcAttr = ownProcessGroup()
 	holder.SysProcAttr.Unshareflags = syscall.CLONE_NEWNS
 	enter := []string{"-m"}
 	if os.Geteuid() != 0 {
@@ -46,19 +46,19 @@ func mountSmallDisk(t *testing.T) *smallDisk {
 		t.Fatal(err)
 	}
 	if err := holder.Start(); err != nil {
-		notChecked(t, fmt.Sprintf("a full disk: this computer does not allow disks of one's own: %v", err))
+		reportNotChecked(t, fmt.Sprintf("a full disk: this computer does not allow disks of one's own: %v", err))
 		return nil
 	}
 	t.Cleanup(func() {
 		if err := killGroup(holder.Process); err != nil {
 			t.Error(err)
 		}
-		// It was killed, so it says so.
+		// The error only says that it was killed.
 		_ = holder.Wait()
 	})
 	said := make([]byte, len("mounted"))
 	if n, err := out.Read(said); err != nil || string(said[:n]) != "mounted" {
-		notChecked(t, fmt.Sprintf("a full disk: this computer does not allow disks of one's own: %v", err))
+		reportNotChecked(t, fmt.Sprintf("a full disk: this computer does not allow disks of one's own: %v", err))
 		return nil
 	}
 	script := filepath.Join(t.TempDir(), "holdfast-there")
@@ -70,7 +70,7 @@ func mountSmallDisk(t *testing.T) *smallDisk {
 	return &smallDisk{folder: folder, inside: filepath.Join("/proc", strconv.Itoa(holder.Process.Pid), "root", folder)}
 }
 
-// fill writes a file that leaves only so many bytes free.
+// fill writes a file that leaves only the given number of bytes free.
 func (d *smallDisk) fill(t *testing.T, left uint64) {
 	t.Helper()
 	d.empty(t)
@@ -99,25 +99,25 @@ func (d *smallDisk) empty(t *testing.T) {
 	}
 }
 
-// TestFullDisk fills the disk under a running program. It says so, goes on showing everything, and saves again once there is room; what was saved before, and
-// what was typed, is all there.
+// TestFullDisk fills the disk under a running program. The program must report it, keep showing all data, and save again once there is
+// space, without losing earlier saves or typed text.
 func TestFullDisk(t *testing.T) {
-	failure(t, "disk_full", "export", "--data", foundSite(t, "LYO", "Ada Lovelace"), "/dev/full")
+	expectFailure(t, "disk_full", "export", "--data", initSite(t, "LYO", "Ada Lovelace"), "/dev/full")
 	disk := mountSmallDisk(t)
 	if disk == nil {
 		return
 	}
 	folder := filepath.Join(disk.folder, "data")
-	succeed(t, "init", "--data", folder, "--site", "LYO", "--name", "Lyon", "--person", "Ada Lovelace")
-	d := desktopOn("desktop", folder)
+	mustRun(t, "init", "--data", folder, "--site", "LYO", "--name", "Lyon", "--person", "Ada Lovelace")
+	d := newDesktop("desktop", folder)
 	d.start(t)
 	var saved []string
 	for i := range 5 {
 		saved = append(saved, d.create(t, map[string]any{"title": fmt.Sprintf("Saved before, %d", i)}).ID)
 	}
 	disk.fill(t, nearlyFull)
-	form := d.ticketOf(map[string]any{"title": "Typed while the disk was full", "description": strings.Repeat("word ", longWords)})
-	var said *problem
+	form := d.ticketRequest(map[string]any{"title": "Typed while the disk was full", "description": strings.Repeat("word ", longWords)})
+	var said *apiError
 	for len(saved) < savesUpTo && said == nil {
 		form["id"] = newID(t)
 		if err := d.try("POST", "/records/incident", form, nil); err == nil {
@@ -131,18 +131,18 @@ func TestFullDisk(t *testing.T) {
 	}
 	t.Logf("%d saves, then: %s", len(saved), said.Detail)
 	for _, id := range saved {
-		if !d.shows(id) {
+		if !d.hasRecord(id) {
 			t.Errorf("on a full disk the ticket %s is not shown", id)
 		}
 	}
 	d.running.kill(t)
 	disk.fill(t, fullToOpen)
-	failure(t, "disk_full", "status", "--data", folder)
+	expectFailure(t, "disk_full", "status", "--data", folder)
 	disk.empty(t)
 	d.start(t)
 	d.call(t, "POST", "/records/incident", form, nil)
 	for _, id := range append(saved, form["id"].(string)) {
-		if !d.shows(id) {
+		if !d.hasRecord(id) {
 			t.Errorf("the ticket %s is gone", id)
 		}
 	}

@@ -14,7 +14,7 @@ import (
 	"holdfast/app/api"
 )
 
-// flipBit turns one bit of a file, as a failing disk does, while a program may have the file open.
+// flipBit flips one bit of a file, as a failing disk does. A program may have the file open.
 func flipBit(t *testing.T, path string, at int64) {
 	t.Helper()
 	file, err := os.OpenFile(path, os.O_RDWR, 0)
@@ -32,7 +32,7 @@ func flipBit(t *testing.T, path string, at int64) {
 	}
 }
 
-// tablesOf gives the table files of a device's database, the largest first.
+// tablesOf returns the table files of a device's database, largest first.
 func tablesOf(t *testing.T, folder string) []string {
 	t.Helper()
 	current := string(readFile(t, filepath.Join(folder, "store", "CURRENT")))
@@ -53,45 +53,45 @@ func sizeOf(t *testing.T, path string) int64 {
 	return info.Size()
 }
 
-// saver makes tickets at a desktop and remembers which were answered.
-type saver struct {
+// ticketWriter creates tickets on a desktop and remembers the acknowledged ones.
+type ticketWriter struct {
 	at    *device
 	saved []string
 }
 
-func (s *saver) work(t *testing.T, n int, what string) {
+func (s *ticketWriter) createTickets(t *testing.T, n int, what string) {
 	t.Helper()
 	for i := range n {
 		s.saved = append(s.saved, s.at.create(t, map[string]any{"title": fmt.Sprintf("%s, ticket %d", what, i)}).ID)
 	}
 }
 
-// allAt checks that a device shows everything that was saved.
-func (s *saver) allAt(t *testing.T, d *device) {
+// checkAllOn checks that a device shows every saved ticket.
+func (s *ticketWriter) checkAllOn(t *testing.T, d *device) {
 	t.Helper()
 	for _, id := range s.saved {
-		if !d.shows(id) {
+		if !d.hasRecord(id) {
 			t.Errorf("%s: a saved ticket is gone: %s", d.name, id)
 		}
 	}
 }
 
-// trimLogs has all nodes forget their logs, as they do after some hundred entries and whenever something was removed for good.
+// trimLogs makes all nodes trim their Raft logs, as they do after a few hundred entries and after every erasure.
 func (c *cluster) trimLogs(t *testing.T) {
 	t.Helper()
 	id := c.a.create(t, map[string]any{"title": "Router does not answer", "description": "The password is mellon."}).ID
-	awaitSame(t, c.everyone()...)
-	succeed(t, "redact", id, "--data", c.a.folder, "--field", "description", "--why", "A password was pasted.", "--for-good")
-	await(t, "the nodes' logs are trimmed", agreeTime, func() bool {
+	awaitConverged(t, c.allDevices()...)
+	mustRun(t, "redact", id, "--data", c.a.folder, "--field", "description", "--why", "A password was pasted.", "--for-good")
+	await(t, "the nodes' logs are trimmed", syncTimeout, func() bool {
 		return !slices.ContainsFunc(c.nodes, func(node *device) bool {
 			_, err := os.Stat(filepath.Join(node.folder, "raft", "snapshot"))
-			return err != nil
+			return observe(t, node.name+"'s Raft snapshot", err) != nil
 		})
 	})
 }
 
-// awaitWhole waits until all three nodes vote by themselves, say nothing of damage, and hold the same as everybody.
-func (c *cluster) awaitWhole(t *testing.T) {
+// awaitHealthy waits until all three nodes are voters again without help, report no damage, and have converged with all devices.
+func (c *cluster) awaitHealthy(t *testing.T) {
 	t.Helper()
 	last := ""
 	defer func() {
@@ -99,23 +99,23 @@ func (c *cluster) awaitWhole(t *testing.T) {
 			t.Log("the nodes say:\n" + last)
 		}
 	}()
-	await(t, "three whole nodes vote", agreeTime, func() bool {
+	await(t, "three whole nodes vote", syncTimeout, func() bool {
 		last = ""
-		whole := true
+		healthy := true
 		for _, node := range c.nodes {
 			var members api.Members
 			err := node.try(http.MethodGet, "/sync/members", nil, &members)
-			last += fmt.Sprintf("%s: %q %v %+v\n", node.name, node.troubled(), err, members.Members)
+			last += fmt.Sprintf("%s: %q %v %+v\n", node.name, node.damageNotice(), err, members.Members)
 			votes := len(slices.DeleteFunc(members.Members, func(m api.Member) bool { return !m.Voter }))
-			whole = whole && err == nil && votes == 3 && node.troubled() == ""
+			healthy = healthy && err == nil && votes == 3 && node.damageNotice() == ""
 		}
-		return whole
+		return healthy
 	})
-	awaitSame(t, c.everyone()...)
+	awaitConverged(t, c.allDevices()...)
 }
 
-// troubled gives the name of the notice that says that a node's data is not what the others hold, or "".
-func (d *device) troubled() string {
+// damageNotice returns the name of a notice that reports damaged or diverged data, the error if the device does not answer, or "".
+func (d *device) damageNotice() string {
 	var status api.SyncStatus
 	if err := d.try(http.MethodGet, "/sync", nil, &status); err != nil {
 		return err.Error()
@@ -128,127 +128,128 @@ func (d *device) troubled() string {
 	return ""
 }
 
-// TestANodeWithAFlippedBitHealsItself flips one bit in the tables of one node, one after the other, while its log still goes back to the beginning: it reads
-// that again, and keeps its vote.
+// One bit is flipped in each of a node's tables in turn, while its Raft log is still complete. The node replays the log and keeps its
+// vote.
 func TestANodeWithAFlippedBitHealsItself(t *testing.T) {
 	t.Parallel()
 	c := startCluster(t)
-	people := &saver{at: c.b}
-	people.work(t, 60, "Before any damage")
-	awaitSame(t, c.everyone()...)
+	people := &ticketWriter{at: c.b}
+	people.createTickets(t, 60, "Before any damage")
+	awaitConverged(t, c.allDevices()...)
 	_, followers := c.leader(t)
-	odd := followers[0]
+	damaged := followers[0]
 	for i := range 4 {
-		odd.running.stop(t) // which writes a table
-		table := tablesOf(t, odd.folder)[0]
+		damaged.running.stop(t) // Stopping writes a table.
+		table := tablesOf(t, damaged.folder)[0]
 		flipBit(t, table, sizeOf(t, table)*int64(i+1)/6)
-		odd.start(t)
-		people.work(t, 40, "After a bit has turned")
-		c.awaitWhole(t)
+		damaged.start(t)
+		people.createTickets(t, 40, "After a bit has turned")
+		c.awaitHealthy(t)
 	}
-	people.allAt(t, odd)
+	people.checkAllOn(t, damaged)
 }
 
-// TestANodeThatCannotFollowTakesEverythingOverAnew flips bits in a node whose log does not go back far enough to begin with: it leaves the vote, takes
-// everything over from the others, and votes again.
+// Bits are flipped in a node whose Raft log is too short to rebuild from. It gives up its vote, copies everything from the others, and
+// becomes a voter again.
 func TestANodeThatCannotFollowTakesEverythingOverAnew(t *testing.T) {
 	t.Parallel()
 	c := startCluster(t)
-	people := &saver{at: c.b}
-	people.work(t, 60, "Before any damage")
-	awaitSame(t, c.everyone()...)
+	people := &ticketWriter{at: c.b}
+	people.createTickets(t, 60, "Before any damage")
+	awaitConverged(t, c.allDevices()...)
 	c.trimLogs(t)
 	_, followers := c.leader(t)
-	odd := followers[0]
-	odd.running.stop(t)
+	damaged := followers[0]
+	damaged.running.stop(t)
 	for i := range 3 {
-		table := tablesOf(t, odd.folder)[0]
+		table := tablesOf(t, damaged.folder)[0]
 		flipBit(t, table, sizeOf(t, table)*int64(i+1)/5)
-		odd.start(t)
-		if said := odd.troubled(); said != "parted" && said != "rebuilding" {
+		damaged.start(t)
+		if said := damaged.damageNotice(); said != "parted" && said != "rebuilding" {
 			t.Errorf("a node that cannot follow says %q", said)
 		}
-		people.work(t, 20, "While a node takes everything over")
-		c.awaitWhole(t)
-		people.allAt(t, odd)
-		odd.running.stop(t)
+		people.createTickets(t, 20, "While a node takes everything over")
+		c.awaitHealthy(t)
+		people.checkAllOn(t, damaged)
+		damaged.running.stop(t)
 	}
-	odd.start(t)
-	c.awaitWhole(t)
-	table := tablesOf(t, odd.folder)[0]
+	damaged.start(t)
+	c.awaitHealthy(t)
+	table := tablesOf(t, damaged.folder)[0]
 	flipBit(t, table, sizeOf(t, table)/2)
-	end := holdfast(t, "doctor", "--data", odd.folder)
+	end := runHoldfast(t, "doctor", "--data", damaged.folder)
 	if end.code != 3 || strings.Count(end.stdout, "\ndamage ") != 1 {
 		t.Errorf("a bit has turned while the node runs, and the doctor ended with %d: %s%s", end.code, end.stdout, end.stderr)
 	}
-	await(t, "the node heals while it runs", agreeTime, func() bool { return odd.troubled() != "damage" })
-	people.work(t, 20, "After the damage of a running node")
-	c.awaitWhole(t)
-	people.allAt(t, odd)
+	await(t, "the node heals while it runs", syncTimeout, func() bool { return damaged.damageNotice() != "damage" })
+	people.createTickets(t, 20, "After the damage of a running node")
+	c.awaitHealthy(t)
+	people.checkAllOn(t, damaged)
 }
 
-// TestTwoDamagedNodesOfThreeHealOneAfterTheOther damages both nodes that do not lead: their votes are needed until the first of them is whole.
+// Both followers are damaged, and their votes are needed until the first of them is repaired.
 func TestTwoDamagedNodesOfThreeHealOneAfterTheOther(t *testing.T) {
 	t.Parallel()
 	c := startCluster(t)
-	people := &saver{at: c.b}
-	people.work(t, 60, "Before any damage")
-	awaitSame(t, c.everyone()...)
+	people := &ticketWriter{at: c.b}
+	people.createTickets(t, 60, "Before any damage")
+	awaitConverged(t, c.allDevices()...)
 	c.trimLogs(t)
 	_, followers := c.leader(t)
-	for _, odd := range followers {
-		odd.running.stop(t)
-		table := tablesOf(t, odd.folder)[0]
+	for _, damaged := range followers {
+		damaged.running.stop(t)
+		table := tablesOf(t, damaged.folder)[0]
 		flipBit(t, table, sizeOf(t, table)/3)
 	}
-	people.work(t, 20, "While nothing can be agreed")
-	for _, odd := range followers {
-		odd.start(t)
+	people.createTickets(t, 20, "While nothing can be agreed")
+	for _, damaged := range followers {
+		damaged.start(t)
 	}
-	c.awaitWhole(t)
+	c.awaitHealthy(t)
 	for _, node := range c.nodes {
-		people.allAt(t, node)
+		people.checkAllOn(t, node)
 	}
 }
 
-// TestTheOnlyNodeOfASiteIsDamaged flips one bit in the tables of a node that nobody can give anything to. It goes on with what its tables and its log prove,
-// and says where something may be missing, and which runbook helps.
+// One bit is flipped in the tables of a node that has no peer to copy from. It continues with what its tables and log prove, and
+// reports where data may be missing and which runbook helps.
 func TestTheOnlyNodeOfASiteIsDamaged(t *testing.T) {
 	t.Parallel()
-	d := desktopOn("only", foundSite(t, "LYO", "Ada Lovelace"))
+	d := newDesktop("only", initSite(t, "LYO", "Ada Lovelace"))
 	d.start(t)
-	people := &saver{at: d}
+	people := &ticketWriter{at: d}
 	for i := range 5 {
-		people.work(t, 40, "On one computer")
-		before := agreedNumbers(t, d)
+		people.createTickets(t, 40, "On one computer")
+		before := committedNumbers(t, d)
 		d.running.stop(t)
 		table := tablesOf(t, d.folder)[0]
 		flipBit(t, table, sizeOf(t, table)*int64(i+1)/7)
 		d.start(t)
-		if after := agreedNumbers(t, d); !maps.Equal(after, before) && d.troubled() != "incomplete" {
+		if after := committedNumbers(t, d); !maps.Equal(after, before) && d.damageNotice() != "incomplete" {
 			t.Errorf("%d tickets were agreed, now there are %d, and nothing says so", len(before), len(after))
 		}
 	}
-	people.allAt(t, d)
+	people.checkAllOn(t, d)
 }
 
-// TestADamagedNodeJoinsAgain follows the page for a damaged node, as an administrator may who does not want to wait until it has healed.
+// TestADamagedNodeJoinsAgain follows the runbook for a damaged node, as an administrator may who does not want to wait for the
+// automatic repair.
 func TestADamagedNodeJoinsAgain(t *testing.T) {
 	t.Parallel()
 	c := startCluster(t)
-	people := &saver{at: c.b}
-	people.work(t, 40, "Before any damage")
-	awaitSame(t, c.everyone()...)
+	people := &ticketWriter{at: c.b}
+	people.createTickets(t, 40, "Before any damage")
+	awaitConverged(t, c.allDevices()...)
 	c.trimLogs(t)
-	odd := c.nodes[2]
-	odd.running.stop(t)
-	table := tablesOf(t, odd.folder)[0]
+	damaged := c.nodes[2]
+	damaged.running.stop(t)
+	table := tablesOf(t, damaged.folder)[0]
 	flipBit(t, table, sizeOf(t, table)/3)
-	page := &runbook{page: "damaged-node.md", vars: map[string]string{"LEADER": c.nodes[0].folder, "NODE": odd.folder, "ADDRESS": odd.ready.Address}}
+	page := &runbook{page: "damaged-node.md", vars: map[string]string{"LEADER": c.nodes[0].folder, "NODE": damaged.folder, "ADDRESS": damaged.ready.Address}}
 	page.follow(t)
-	odd = page.devices["NODE"]
-	c.nodes[2] = odd
-	people.work(t, 10, "With a new node")
-	c.awaitWhole(t)
-	people.allAt(t, odd)
+	damaged = page.devices["NODE"]
+	c.nodes[2] = damaged
+	people.createTickets(t, 10, "With a new node")
+	c.awaitHealthy(t)
+	people.checkAllOn(t, damaged)
 }

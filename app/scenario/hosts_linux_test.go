@@ -13,22 +13,23 @@ import (
 	"testing"
 )
 
-// host is a computer with a network of its own: a namespace of this one. It has no name anywhere, and lasts as long as the process that holds it, which ends
-// with the test program whatever becomes of that: so nothing is ever left to be removed.
+// host is a simulated computer with its own network namespace. The namespace is unnamed and lasts only as long as its holder process,
+// which ends with the test program, so nothing is ever left to clean up.
 type host struct {
 	pid   int
-	enter []string // the command that runs another one there
+	enter []string // the command prefix that runs a command there
 }
 
-// hold is what the holder of a namespace runs: it ends with its standard input.
-var hold = []string{"sh", "-c", "echo up; exec cat"}
+// holderCommand keeps a namespace alive until its standard input closes.
+var holderCommand = []string{"sh", "-c", "echo up; exec cat"}
 
-// newYard makes the host on which all cables end. It gives nil, and says why, where this computer lets nobody have a network of their own.
-func newYard(t *testing.T) *host {
+// newRootHost creates the host on which all virtual cables end. It logs the reason and returns nil if this computer does not allow
+// network namespaces.
+func newRootHost(t *testing.T) *host {
 	t.Helper()
 	for _, tool := range []string{"ip", "tc", "unshare", "nsenter", "setpriv"} {
 		if _, err := exec.LookPath(tool); err != nil {
-			notChecked(t, "hosts of their own: there is no command "+tool)
+			reportNotChecked(t, "hosts of their own: there is no command "+tool)
 			return nil
 		}
 	}
@@ -38,16 +39,16 @@ func newYard(t *testing.T) *host {
 	}
 	h, err := holdNamespace(t, slices.Concat([]string{"unshare"}, may, []string{"--net", "--"}))
 	if err == nil {
-		err = h.try("link add probe type bridge", "link add probe1 type veth peer name probe2", "link del probe", "link del probe1")
+		err = h.tryIP("link add probe type bridge", "link add probe1 type veth peer name probe2", "link del probe", "link del probe1")
 	}
 	if err != nil {
-		notChecked(t, "hosts of their own: this computer does not allow networks of one's own: "+err.Error())
+		reportNotChecked(t, "hosts of their own: this computer does not allow networks of one's own: "+err.Error())
 		return nil
 	}
 	return h
 }
 
-// newHost makes one more host; no cable goes there yet.
+// newHost creates another host, not yet connected.
 func (h *host) newHost(t *testing.T) *host {
 	t.Helper()
 	within := []string{"unshare", "--net", "--"}
@@ -64,9 +65,9 @@ func (h *host) newHost(t *testing.T) *host {
 
 func holdNamespace(t *testing.T, within []string) (*host, error) {
 	t.Helper()
-	words := slices.Concat(within, hold)
+	words := slices.Concat(within, holderCommand)
 	holder := exec.Command(words[0], words[1:]...)
-	holder.SysProcAttr = ownGroup()
+	holder.SysProcAttr = ownProcessGroup()
 	var said bytes.Buffer
 	holder.Stderr = &said
 	in, err := holder.StdinPipe()
@@ -84,7 +85,7 @@ func holdNamespace(t *testing.T, within []string) (*host, error) {
 		if err := errors.Join(in.Close(), killGroup(holder.Process)); err != nil {
 			t.Error(err)
 		}
-		// It was killed, so it says so.
+		// The error only says that it was killed.
 		_ = holder.Wait()
 	})
 	if line, err := bufio.NewReader(out).ReadString('\n'); err != nil || line != "up\n" {
@@ -92,7 +93,7 @@ func holdNamespace(t *testing.T, within []string) (*host, error) {
 	}
 	h := &host{pid: holder.Process.Pid, enter: []string{"nsenter", "--target", strconv.Itoa(holder.Process.Pid), "--net", "--"}}
 	if os.Geteuid() != 0 {
-		// Entering takes away what ends a process with the test program, so it is asked for again.
+		// Entering the namespace clears the parent-death signal, so it is requested again.
 		h.enter = slices.Concat(h.enter[:3], []string{"--user", "--preserve-credentials", "--net", "--", "setpriv", "--pdeathsig", "KILL", "--"})
 	}
 	return h, nil
@@ -109,19 +110,19 @@ func (h *host) run(in string, words ...string) error {
 	return nil
 }
 
-// try gives lines to ip, in their order.
-func (h *host) try(lines ...string) error {
+// tryIP runs ip commands in order.
+func (h *host) tryIP(lines ...string) error {
 	return h.run(strings.Join(lines, "\n")+"\n", "ip", "-batch", "-")
 }
 
 func (h *host) ip(t *testing.T, lines ...string) {
 	t.Helper()
-	if err := h.try(lines...); err != nil {
+	if err := h.tryIP(lines...); err != nil {
 		t.Error(err)
 	}
 }
 
-// plug lays a cable from the host's interface to the other one's.
+// plug connects an interface of the host to one of another host.
 func (h *host) plug(t *testing.T, own string, other *host, theirs string) {
 	t.Helper()
 	h.ip(t,
@@ -130,20 +131,21 @@ func (h *host) plug(t *testing.T, own string, other *host, theirs string) {
 	other.ip(t, fmt.Sprintf("link set %s up", theirs))
 }
 
-// forward lets the host pass on what is not for itself.
-func (h *host) forward(t *testing.T) {
+// enableForwarding makes the host route packets for others.
+func (h *host) enableForwarding(t *testing.T) {
 	t.Helper()
 	if err := h.run("1", "sh", "-c", "cat > /proc/sys/net/ipv4/ip_forward"); err != nil {
 		t.Error(err)
 	}
 }
 
-// loseBelow is classic BPF: drop (2) where a random number is below the bound, else pass on (-1).
-const loseBelow = "4,32 0 0 4294963256,53 0 1 %d,6 0 0 4294967295,6 0 0 2"
+// randomDropFilter is a classic BPF program that drops a packet (2) if a random number is below the bound, and otherwise passes it
+// (-1).
+const randomDropFilter = "4,32 0 0 4294963256,53 0 1 %d,6 0 0 4294967295,6 0 0 2"
 
-// lose drops so many of 100 packets, fewer than all, at an interface, in both directions, by chance.
-func (h *host) lose(link string, of100 uint64) error {
-	code := fmt.Sprintf(loseBelow, of100*(1<<32)/100)
+// dropPackets randomly drops a percentage, below 100, of the packets at an interface in both directions.
+func (h *host) dropPackets(link string, percent uint64) error {
+	code := fmt.Sprintf(randomDropFilter, percent*(1<<32)/100)
 	err := h.tc("qdisc", "replace", "dev", link, "clsact")
 	for _, way := range []string{"ingress", "egress"} {
 		err = errors.Join(err, h.tc("filter", "replace", "dev", link, way, "pref", "1", "bpf", "direct-action", "bytecode", code))
@@ -151,16 +153,18 @@ func (h *host) lose(link string, of100 uint64) error {
 	return err
 }
 
-func (h *host) keepAll(link string) error { return h.tc("qdisc", "del", "dev", link, "clsact") }
+func (h *host) stopDroppingPackets(link string) error {
+	return h.tc("qdisc", "del", "dev", link, "clsact")
+}
 
-// Ways to make an interface slow in sending: a delay where the system can, else little at a time.
+// Ways to slow an interface's sending: a delay if the system supports it, otherwise a rate limit.
 const (
 	delayed = "netem delay %dms %dms"
 	narrow  = "tbf rate %dkbit burst 16kb latency 500ms"
 )
 
-// slow makes an interface slow, as a line with so many milliseconds is.
-func (h *host) slow(link string, milliseconds int) error {
+// addLatency slows an interface like a line with the given latency.
+func (h *host) addLatency(link string, milliseconds int) error {
 	root := []string{"qdisc", "replace", "dev", link, "root"}
 	if h.tc(append(root, strings.Fields(fmt.Sprintf(delayed, milliseconds, milliseconds/4))...)...) == nil {
 		return nil
@@ -168,6 +172,6 @@ func (h *host) slow(link string, milliseconds int) error {
 	return h.tc(append(root, strings.Fields(fmt.Sprintf(narrow, 20_000/milliseconds))...)...)
 }
 
-func (h *host) fast(link string) error { return h.tc("qdisc", "del", "dev", link, "root") }
+func (h *host) removeLatency(link string) error { return h.tc("qdisc", "del", "dev", link, "root") }
 
 func (h *host) tc(words ...string) error { return h.run("", append([]string{"tc"}, words...)...) }

@@ -15,7 +15,7 @@ import (
 	"holdfast/backend/engine/identity"
 )
 
-// incidentLog is real data that lies beside the project, with what is in it.
+// incidentLog is a real data set that is kept beside the project. The other constants describe its contents.
 const (
 	incidentLog   = moduleRoot + "/../shared/data/incident_event_log.csv"
 	loggedTickets = 890
@@ -24,7 +24,7 @@ const (
 
 func TestImportIncidentLog(t *testing.T) {
 	t.Parallel()
-	folder := foundSite(t, "LYO", "Ada Lovelace")
+	folder := initSite(t, "LYO", "Ada Lovelace")
 	before := statusOf(t, folder)
 	plan := importLog(t, folder, incidentLog, "--dry-run").Plan
 	if plan == nil || plan.Create["incident"] != loggedTickets || plan.Steps != loggedSteps || len(plan.Errors) != 0 {
@@ -40,7 +40,7 @@ func TestImportIncidentLog(t *testing.T) {
 		t.Errorf("the import did %+v, the dry run had announced %+v", result, plan)
 	}
 	numbered := 0
-	for line := range strings.Lines(succeed(t, "export", "-", "--data", folder)) {
+	for line := range strings.Lines(mustRun(t, "export", "-", "--data", folder)) {
 		if strings.Contains(line, `"kind":"incident"`) && strings.Contains(line, `"field":"number"`) {
 			numbered++
 		}
@@ -48,11 +48,11 @@ func TestImportIncidentLog(t *testing.T) {
 	if numbered != loggedTickets {
 		t.Errorf("%d of %d incidents have a number in an export right behind the import", numbered, loggedTickets)
 	}
-	d := desktopOn("desktop", folder)
+	d := newDesktop("desktop", folder)
 	d.start(t)
 	checkImported(t, d, result)
 	checkIncident(t, d)
-	spaces, _, err := d.standings()
+	spaces, _, err := d.frontiers()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -60,7 +60,7 @@ func TestImportIncidentLog(t *testing.T) {
 	if len(again.Create) != 0 || again.Change != 0 || again.Steps != 0 {
 		t.Errorf("the second import did %+v", again)
 	}
-	if now, waiting, err := d.standings(); err != nil || waiting != 0 || fmt.Sprint(now) != fmt.Sprint(spaces) {
+	if now, waiting, err := d.frontiers(); err != nil || waiting != 0 || fmt.Sprint(now) != fmt.Sprint(spaces) {
 		t.Errorf("the second import led from %v to %v (%v)", spaces, now, err)
 	}
 	t.Run("an export brought into an empty site gives the same records", func(t *testing.T) { testExport(t, folder) })
@@ -68,27 +68,27 @@ func TestImportIncidentLog(t *testing.T) {
 
 func importLog(t *testing.T, folder, file string, more ...string) api.Import {
 	t.Helper()
-	return printed[api.Import](t, append([]string{"import", "--data", folder, "--as", "servicenow-log", file}, more...)...)
+	return mustRunJSON[api.Import](t, append([]string{"import", "--data", folder, "--as", "servicenow-log", file}, more...)...)
 }
 
 func statusOf(t *testing.T, folder string) api.Status {
 	t.Helper()
-	return printed[api.Status](t, "status", "--data", folder)
+	return mustRunJSON[api.Status](t, "status", "--data", folder)
 }
 
-// checkImported counts what is there now: records by kind, and the steps of all incidents in the export.
+// checkImported counts the records of each kind, and the steps of all incidents in the export.
 func checkImported(t *testing.T, d *device, result *api.ImportPlan) {
 	t.Helper()
 	records := get[api.Status](t, d, "/status").Records
-	if records["incident"] != loggedTickets || d.total(t) != loggedTickets {
-		t.Errorf("there are %d incidents, listed are %d, want %d", records["incident"], d.total(t), loggedTickets)
+	if records["incident"] != loggedTickets || d.countIncidents(t) != loggedTickets {
+		t.Errorf("there are %d incidents, listed are %d, want %d", records["incident"], d.countIncidents(t), loggedTickets)
 	}
 	for kind, made := range result.Create {
 		if records[kind] < made {
 			t.Errorf("%d records of kind %s were made and %d are there", made, kind, records[kind])
 		}
 	}
-	if steps := stepsIn(exported(t, d.folder)); steps != loggedSteps {
+	if steps := countSteps(readExport(t, d.folder)); steps != loggedSteps {
 		t.Errorf("the incidents' histories have %d steps, want %d", steps, loggedSteps)
 	}
 	titles := map[string]string{}
@@ -100,11 +100,11 @@ func checkImported(t *testing.T, d *device, result *api.ImportPlan) {
 			titles[list+row.Title] = row.ID
 		}
 	}
-	denseNumbers(t, d, "LYO")
+	checkDenseNumbers(t, d, "LYO")
 }
 
-// stepsIn counts the steps of all incidents in an export.
-func stepsIn(lines []map[string]any) int {
+// countSteps counts the steps of all incidents in an export.
+func countSteps(lines []map[string]any) int {
 	steps := 0
 	for _, line := range lines {
 		items, _ := line["items"].(map[string]any)
@@ -114,7 +114,7 @@ func stepsIn(lines []map[string]any) int {
 	return steps
 }
 
-// checkIncident looks closely at one incident of the log: four rows, four steps, each by its person at its time.
+// checkIncident checks one incident in detail: its four rows become four steps, each with its author and time.
 func checkIncident(t *testing.T, d *device) {
 	t.Helper()
 	var id string
@@ -153,11 +153,11 @@ func checkIncident(t *testing.T, d *device) {
 	}
 }
 
-// exported reads the site's export, one object a line.
-func exported(t *testing.T, folder string) []map[string]any {
+// readExport returns the site's export, one object per line.
+func readExport(t *testing.T, folder string) []map[string]any {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "export.jsonl")
-	succeed(t, "export", "--data", folder, file)
+	mustRun(t, "export", "--data", folder, file)
 	var lines []map[string]any
 	for raw := range bytes.Lines(readFile(t, file)) {
 		var line map[string]any
@@ -171,33 +171,33 @@ func exported(t *testing.T, folder string) []map[string]any {
 
 func testExport(t *testing.T, folder string) {
 	file := filepath.Join(t.TempDir(), "everything.jsonl")
-	succeed(t, "export", "--data", folder, file)
-	empty := foundSite(t, "LYO", "Grace Hopper")
-	result := printed[api.Import](t, "import", "--data", empty, "--as", "jsonl", file).Result
+	mustRun(t, "export", "--data", folder, file)
+	empty := initSite(t, "LYO", "Grace Hopper")
+	result := mustRunJSON[api.Import](t, "import", "--data", empty, "--as", "jsonl", file).Result
 	if len(result.Errors) != 0 {
 		t.Fatalf("the export cannot be read back: %+v", result.Errors[0])
 	}
-	d := desktopOn("second", empty)
+	d := newDesktop("second", empty)
 	d.start(t)
-	await(t, "the import is agreed", commandTime, func() bool {
-		_, waiting, err := d.standings()
+	await(t, "the import is agreed", commandTimeout, func() bool {
+		_, waiting, err := d.frontiers()
 		return err == nil && waiting == 0
 	})
 	importer := get[api.Me](t, d, "/me").Person.ID
 	there := map[any]string{}
 	sites := 0
-	for _, line := range exported(t, empty) {
+	for _, line := range readExport(t, empty) {
 		if line["kind"] == identity.Site {
 			sites++
 		}
-		there[line["id"]] = strings.ReplaceAll(sameLine(t, line), importer, nobody)
+		there[line["id"]] = strings.ReplaceAll(comparableLine(t, line), importer, systemAuthor)
 	}
 	differing := 0
-	for _, line := range exported(t, folder) {
+	for _, line := range readExport(t, folder) {
 		if line["kind"] == identity.Site {
-			continue // it is the one that is there
+			continue // This one exists already.
 		}
-		want := sameLine(t, line)
+		want := comparableLine(t, line)
 		if got := there[line["id"]]; got != want {
 			if differing++; differing <= 3 {
 				t.Errorf("%v %v came back as\n%s\nwant\n%s", line["kind"], line["id"], got, want)
@@ -213,10 +213,11 @@ func testExport(t *testing.T, folder string) {
 	t.Logf("%d records came back the same", len(there))
 }
 
-// sameLine gives a line of an export without what is another site's own: the devices, who imported what nobody had made, and when a number was given out.
-func sameLine(t *testing.T, line map[string]any) string {
+// comparableLine returns an export line without what differs between sites: the devices, the importer of records that had no author,
+// and the time at which a number was assigned.
+func comparableLine(t *testing.T, line map[string]any) string {
 	t.Helper()
-	dropOwn(line)
+	dropSiteSpecific(line)
 	raw, err := json.Marshal(line)
 	if err != nil {
 		t.Fatal(err)
@@ -224,10 +225,10 @@ func sameLine(t *testing.T, line map[string]any) string {
 	return string(raw)
 }
 
-// nobody is whom an export names where the system acted.
-const nobody = "00000000-0000-0000-0000-000000000000"
+// systemAuthor is the author that an export names for the system's edits.
+const systemAuthor = "00000000-0000-0000-0000-000000000000"
 
-func dropOwn(value any) {
+func dropSiteSpecific(value any) {
 	switch value := value.(type) {
 	case map[string]any:
 		delete(value, "device")
@@ -236,25 +237,25 @@ func dropOwn(value any) {
 			delete(value, "by")
 		}
 		for _, part := range value {
-			dropOwn(part)
+			dropSiteSpecific(part)
 		}
 	case []any:
 		for _, part := range value {
-			dropOwn(part)
+			dropSiteSpecific(part)
 		}
 	}
 }
 
-// TestImportCutOff kills an import under way. The next one completes it.
+// TestImportCutOff kills a running import. The next import must complete it.
 func TestImportCutOff(t *testing.T) {
 	t.Parallel()
-	folder := foundSite(t, "LYO", "Ada Lovelace")
+	folder := initSite(t, "LYO", "Ada Lovelace")
 	importing := launch(t, "import", "--data", folder, "--as", "servicenow-log", incidentLog)
-	await(t, "the import is under way", startTime, func() bool {
+	await(t, "the import is under way", startTimeout, func() bool {
 		var done, of int
-		last := importing.stderr.String()
+		last := observe(t, "the import's progress", importing.stderr.String())
 		_, err := fmt.Sscanf(last[strings.LastIndex(last, "\r")+1:], "%d of %d", &done, &of)
-		return importing.ended() || err == nil && done > of/2
+		return importing.hasEnded() || err == nil && done > of/2
 	})
 	importing.kill(t)
 	t.Logf("%d incidents were in when the import was killed", statusOf(t, folder).Records["incident"])
@@ -262,7 +263,7 @@ func TestImportCutOff(t *testing.T) {
 	if records := statusOf(t, folder).Records["incident"]; records != loggedTickets {
 		t.Errorf("there are %d incidents after the second import, want %d", records, loggedTickets)
 	}
-	if steps := stepsIn(exported(t, folder)); steps != loggedSteps {
+	if steps := countSteps(readExport(t, folder)); steps != loggedSteps {
 		t.Errorf("the incidents' histories have %d steps, want %d", steps, loggedSteps)
 	}
 	if again := importLog(t, folder, incidentLog).Result; len(again.Create) != 0 || again.Change != 0 {
@@ -272,13 +273,13 @@ func TestImportCutOff(t *testing.T) {
 
 func TestImportSkipsUnreadableRows(t *testing.T) {
 	t.Parallel()
-	folder := foundSite(t, "LYO", "Ada Lovelace")
+	folder := initSite(t, "LYO", "Ada Lovelace")
 	lines := strings.SplitAfterN(string(readFile(t, incidentLog)), "\n", 6)
 	lines[2] = strings.Replace(lines[2], "29-02-2016 08:53", "the day before", 1)
 	lines[3] = "INC0000045,Resolved\n"
 	file := filepath.Join(t.TempDir(), "log.csv")
 	writeFile(t, file, []byte(strings.Join(lines[:5], "")))
-	end := holdfast(t, "import", "--data", folder, "--json", file) // what it is shows in its headings
+	end := runHoldfast(t, "import", "--data", folder, "--json", file) // The format is detected from the headings.
 	var x api.Import
 	if err := json.Unmarshal([]byte(end.stdout), &x); err != nil || x.Result == nil || end.code != 1 ||
 		!strings.Contains(end.stderr, "Lines that cannot be imported: 2.") {
@@ -298,15 +299,15 @@ func TestImportSkipsUnreadableRows(t *testing.T) {
 	if !slices.Equal(bad, []int{3, 4}) {
 		t.Errorf("the unreadable lines are reported as %v, want 3 and 4", bad)
 	}
-	if end := holdfast(t, "import", "--data", folder, "--dry-run", file); end.code != 1 || !strings.Contains(end.stdout, "Line 3: ") {
+	if end := runHoldfast(t, "import", "--data", folder, "--dry-run", file); end.code != 1 || !strings.Contains(end.stdout, "Line 3: ") {
 		t.Errorf("people are not told of line 3, or scripts not that lines failed (%d): %s", end.code, end.stdout)
 	}
 }
 
-// TestImportTableNamesWhoIsHere brings in tickets from a table whose callers this site knows, one that it does not, and one that lacks a caller.
+// The table has requesters that the site knows, one that it does not know, and a row without a requester.
 func TestImportTableNamesWhoIsHere(t *testing.T) {
 	t.Parallel()
-	folder := foundSite(t, "LYO", "Ada Lovelace")
+	folder := initSite(t, "LYO", "Ada Lovelace")
 	file := filepath.Join(t.TempDir(), "tickets.csv")
 	writeFile(
 		t,
@@ -314,17 +315,17 @@ func TestImportTableNamesWhoIsHere(t *testing.T) {
 		[]byte("title,caller,channel,impact,urgency\nNo tone,ada lovelace,Phone,High,High\nNo light,,Phone,Low,Low\nNo heat,Blaise Pascal,Mail,Low,Low\n"),
 	)
 	args := []string{"import", "--data", folder, "--as", "csv", file}
-	if text := succeed(t, append(args, "--dry-run")...); !strings.Contains(text, `Line 2: the person "ada lovelace" is here already as Ada Lovelace`) ||
+	if text := mustRun(t, append(args, "--dry-run")...); !strings.Contains(text, `Line 2: the person "ada lovelace" is here already as Ada Lovelace`) ||
 		!strings.Contains(text, "Without caller: 1") {
 		t.Errorf("the dry run says %s", text)
 	}
-	result := printed[api.Import](t, args...).Result
+	result := mustRunJSON[api.Import](t, args...).Result
 	if result.Create["incident"] != 3 || result.Create["person"] != 1 || len(result.Errors) != 0 {
 		t.Fatalf("the import did %+v", result)
 	}
-	d := desktopOn("desktop", folder)
+	d := newDesktop("desktop", folder)
 	d.start(t)
-	agreedNumbers(t, d)
+	committedNumbers(t, d)
 	for _, row := range d.list(t, "/tickets?view=all") {
 		view := d.ticket(t, row.ID)
 		caller := fieldOf(t, &view.RecordView, "caller").Value

@@ -10,67 +10,67 @@ import (
 
 func TestAnInactivePersonsLaptopOnlyHandsInItsWork(t *testing.T) {
 	t.Parallel()
-	founder := desktopOn("Founder", foundSite(t, "LYO", "Ada Lovelace", "--starter"))
+	founder := newDesktop("Founder", initSite(t, "LYO", "Ada Lovelace", "--starter"))
 	founder.start(t)
 	c := &cluster{nodes: []*device{founder}}
 	leaver := c.join(t, "Leaver", "Carl Gauss")
 	founder.create(t, map[string]any{"title": "Before he left"})
-	awaitSame(t, founder, leaver)
-	failure(t, "last_administrator", "change", "--data", founder.folder, "Ada Lovelace", "active=no")
+	awaitConverged(t, founder, leaver)
+	expectFailure(t, "last_administrator", "change", "--data", founder.folder, "Ada Lovelace", "active=no")
 
 	leaver.running.kill(t)
-	succeed(t, "change", "--data", founder.folder, "Carl Gauss", "active=no")
+	mustRun(t, "change", "--data", founder.folder, "Carl Gauss", "active=no")
 	later := founder.create(t, map[string]any{"title": "After he left"}).ID
 	newIncident := []string{"new", "incident", "--data", leaver.folder, "title=Last day", "caller=Carl Gauss", "channel=phone"}
 	founder.running.kill(t)
-	succeed(t, append(newIncident, "--wait", "0s")...) // his laptop has not heard of it yet
+	mustRun(t, append(newIncident, "--wait", "0s")...) // His laptop does not know yet that he is inactive.
 	founder.start(t)
 	leaver.start(t)
-	await(t, "his unsynced work is in review", agreeTime, func() bool { return len(founder.setAside(t)) == 1 })
-	for _, code := range founder.setAside(t) {
+	await(t, "his unsynced work is in review", syncTimeout, func() bool { return len(founder.parkedCodes(t)) == 1 })
+	for _, code := range founder.parkedCodes(t) {
 		if code != "person_inactive" {
 			t.Errorf("his edit is parked as %s", code)
 		}
 	}
-	if status := get[api.SyncStatus](t, leaver, "/sync"); !strings.Contains(status.Sentence, "account is inactive") || leaver.shows(later) {
-		t.Errorf("his laptop says %q, and has the later ticket: %v", status.Sentence, leaver.shows(later))
+	if status := get[api.SyncStatus](t, leaver, "/sync"); !strings.Contains(status.Sentence, "account is inactive") || leaver.hasRecord(later) {
+		t.Errorf("his laptop says %q, and has the later ticket: %v", status.Sentence, leaver.hasRecord(later))
 	}
-	failure(t, "person_inactive", newIncident...)
-	failure(t, "bundle_no_readers", "bundle", "export", "--data", founder.folder, filepath.Join(t.TempDir(), "usb"))
+	expectFailure(t, "person_inactive", newIncident...)
+	expectFailure(t, "bundle_no_readers", "bundle", "export", "--data", founder.folder, filepath.Join(t.TempDir(), "usb"))
 
-	succeed(t, "change", "--data", founder.folder, "Carl Gauss", "active=yes")
-	await(t, "his laptop syncs again", agreeTime, func() bool { return leaver.shows(later) })
-	awaitSame(t, founder, leaver)
+	mustRun(t, "change", "--data", founder.folder, "Carl Gauss", "active=yes")
+	await(t, "his laptop syncs again", syncTimeout, func() bool { return leaver.hasRecord(later) })
+	awaitConverged(t, founder, leaver)
 
 	// The site's only node belongs to the next leaver, and continues to number tickets.
-	succeed(t, "change", "--data", founder.folder, "Carl Gauss", "roles+=administrator")
-	succeed(t, "change", "--data", founder.folder, "Ada Lovelace", "active=no")
-	failure(t, "person_inactive", "change", "--data", founder.folder, "Ada Lovelace", "active=yes")
-	if made := printed[api.RecordDetail](t, newIncident...); made.Number == nil {
+	mustRun(t, "change", "--data", founder.folder, "Carl Gauss", "roles+=administrator")
+	mustRun(t, "change", "--data", founder.folder, "Ada Lovelace", "active=no")
+	expectFailure(t, "person_inactive", "change", "--data", founder.folder, "Ada Lovelace", "active=yes")
+	if made := mustRunJSON[api.RecordDetail](t, newIncident...); made.Number == nil {
 		t.Error("the node of an inactive person no longer numbers tickets")
 	}
 }
 
 func TestACommandFailsWhenTheLeaderRefusesItsEdit(t *testing.T) {
 	t.Parallel()
-	founder := desktopOn("Founder", foundSite(t, "LYO", "Ada Lovelace", "--starter"))
+	founder := newDesktop("Founder", initSite(t, "LYO", "Ada Lovelace", "--starter"))
 	founder.start(t)
 	c := &cluster{nodes: []*device{founder}}
 	laptop := c.join(t, "Laptop", "Carl Gauss")
 	id := founder.create(t, map[string]any{"title": "Printer jams"}).ID
-	awaitSame(t, founder, laptop)
+	awaitConverged(t, founder, laptop)
 
-	// The laptop takes the edit by the role that it knows of, and hears of the refusal only from the leader.
+	// The laptop accepts the edit under the role that it knows, and learns of the refusal only from the leader.
 	laptop.running.kill(t)
-	succeed(t, "change", "--data", founder.folder, "Carl Gauss", "roles-=technician", "roles+=requester")
+	mustRun(t, "change", "--data", founder.folder, "Carl Gauss", "roles-=technician", "roles+=requester")
 	founder.running.kill(t)
 	laptop.start(t)
-	ended := make(chan finished, 1)
-	go func() { ended <- holdfast(t, "change", "--data", laptop.folder, id, "title=Printer fixed") }()
-	await(t, "the edit is saved", agreeTime, func() bool { return get[api.SyncStatus](t, laptop, "/sync").Waiting > 0 })
+	ended := make(chan commandResult, 1)
+	go func() { ended <- runHoldfast(t, "change", "--data", laptop.folder, id, "title=Printer fixed") }()
+	await(t, "the edit is saved", syncTimeout, func() bool { return get[api.SyncStatus](t, laptop, "/sync").Waiting > 0 })
 	founder.start(t)
 	if end := <-ended; end.code != 1 || !strings.Contains(end.stderr, "1 edit was not applied") {
 		t.Errorf("the command ended with %d: %s", end.code, end.stderr)
 	}
-	succeed(t, "new", "incident", "--data", laptop.folder, "title=Allowed", "caller=Carl Gauss", "channel=phone")
+	mustRun(t, "new", "incident", "--data", laptop.folder, "title=Allowed", "caller=Carl Gauss", "channel=phone")
 }

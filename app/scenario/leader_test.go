@@ -11,7 +11,7 @@ import (
 	"holdfast/app/api"
 )
 
-// The thousand edits: half of them make a ticket, half write a note on one of a few tickets.
+// Half of the thousand edits create a ticket, and half add a note to one of a few tickets.
 const (
 	leaderEdits   = 1000
 	leaderKillAt  = 400
@@ -20,12 +20,12 @@ const (
 )
 
 func (c *cluster) testLeaderKilled(t *testing.T) {
-	before := c.a.total(t)
+	before := c.a.countIncidents(t)
 	noted := make([]string, notedTickets)
 	for i := range noted {
 		noted[i] = c.a.create(t, map[string]any{"title": fmt.Sprintf("Collects notes %d", i)}).ID
 	}
-	awaitSame(t, c.everyone()...)
+	awaitConverged(t, c.allDevices()...)
 	leader, others := c.leader(t)
 	var answered atomic.Int64
 	var writers sync.WaitGroup
@@ -33,28 +33,28 @@ func (c *cluster) testLeaderKilled(t *testing.T) {
 		d := []*device{c.a, c.b}[n%2]
 		writers.Go(func() { writeMany(t, d, n, noted, &answered) })
 	}
-	await(t, "many edits are saved", agreeTime, func() bool { return answered.Load() >= leaderKillAt })
+	await(t, "many edits are saved", syncTimeout, func() bool { return observe(t, "saved edits", answered.Load()) >= leaderKillAt })
 	leader.running.kill(t)
 	t.Logf("%s led and was killed after %d edits", leader.name, answered.Load())
 	writers.Wait()
 	if n := answered.Load(); n != leaderEdits {
 		t.Fatalf("%d of %d edits were saved", n, leaderEdits)
 	}
-	awaitSame(t, append(slices.Clone(others), c.a, c.b)...)
+	awaitConverged(t, append(slices.Clone(others), c.a, c.b)...)
 	leader.start(t)
-	awaitSame(t, c.everyone()...)
-	awaitTotal(t, c.b, before+notedTickets+leaderEdits/2)
-	denseNumbers(t, leader, siteCode)
+	awaitConverged(t, c.allDevices()...)
+	awaitIncidentCount(t, c.b, before+notedTickets+leaderEdits/2)
+	checkDenseNumbers(t, leader, siteCode)
 	for i, id := range noted {
 		checkNotes(t, leader, i, id)
 	}
 }
 
-// writeMany makes this writer's share of the edits.
+// writeMany saves this writer's share of the edits.
 func writeMany(t *testing.T, d *device, writer int, noted []string, answered *atomic.Int64) {
 	for i := range leaderEdits / (2 * leaderWriters) {
 		number := i*2*leaderWriters + writer
-		path, in := "/records/incident", d.ticketOf(map[string]any{"title": fmt.Sprintf("Made under way %d", number)})
+		path, in := "/records/incident", d.ticketRequest(map[string]any{"title": fmt.Sprintf("Made under way %d", number)})
 		if i%2 == 1 {
 			path, in = "/tickets/"+noted[number%notedTickets]+"/note", map[string]any{"text": fmt.Sprintf("Note %d", number)}
 		}
@@ -66,11 +66,11 @@ func writeMany(t *testing.T, d *device, writer int, noted []string, answered *at
 	}
 }
 
-// checkNotes looks for each note that was written on the ticket, once, and for one decision on each of its edits.
+// checkNotes checks that each note is on the ticket exactly once, and that each of its edits was decided once.
 func checkNotes(t *testing.T, d *device, ticket int, id string) {
 	t.Helper()
 	view := d.ticket(t, id)
-	said := saidOn(&view, "note")
+	said := commentsOn(&view, "note")
 	want := 0
 	for i := range leaderEdits / (2 * leaderWriters) {
 		for writer := range 2 * leaderWriters {
@@ -79,7 +79,7 @@ func checkNotes(t *testing.T, d *device, ticket int, id string) {
 				continue
 			}
 			want++
-			if n := count(said, fmt.Sprintf("Note %d", number)); n != 1 {
+			if n := countOccurrences(said, fmt.Sprintf("Note %d", number)); n != 1 {
 				t.Errorf("note %d stands %d times on its ticket", number, n)
 			}
 		}

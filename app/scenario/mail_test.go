@@ -11,11 +11,11 @@ import (
 	integrationapi "holdfast/backend/itsm/integration/httpapi"
 )
 
-// Each time that the node has begun to make tickets of a new heap of mail, it is killed.
+// The node is killed each time it has started to create tickets from a new batch of mail.
 func TestKilledWhileMailComesIn(t *testing.T) {
 	t.Parallel()
-	const rounds, heap = 20, 30
-	server, d := remotetest.StartIMAP(t), desktopOn("A", foundSite(t, "LYO", "Ada Lovelace"))
+	const rounds, batch = 20, 30
+	server, d := remotetest.StartIMAP(t), newDesktop("A", initSite(t, "LYO", "Ada Lovelace"))
 	d.start(t)
 	var mailbox api.RecordView
 	fields := map[string]any{"title": "IT", "email": "help@n.example", "imap_server": server.Address}
@@ -27,10 +27,13 @@ func TestKilledWhileMailComesIn(t *testing.T) {
 	caught := 0
 	for round := range rounds {
 		before := count("incident")
-		for i := range heap {
+		for i := range batch {
 			server.Deliver(t, fmt.Sprintf("From: user%d@n.example\r\nMessage-ID: <%d.%[1]d@n.example>\r\nSubject: Help\r\n\r\nPlease\r\n", i, round))
 		}
-		for began := time.Now(); count("incident") == before && time.Since(began) < agreeTime; {
+		for began := time.Now(); count("incident") == before; { // Polls faster than await, to kill within the batch.
+			if time.Since(began) > syncTimeout {
+				t.Fatalf("timed out after %v waiting until a new mail becomes a ticket; there are still %d incidents", syncTimeout, before)
+			}
 			time.Sleep(2 * time.Millisecond)
 		}
 		time.Sleep(time.Duration(round) * 3 * time.Millisecond)
@@ -38,9 +41,9 @@ func TestKilledWhileMailComesIn(t *testing.T) {
 		caught += min(server.Unread(t), 1)
 		d.start(t)
 	}
-	await(t, "all mail is read", 3*agreeTime, func() bool { return server.Unread(t) == 0 })
+	await(t, "all mail is read", 3*syncTimeout, func() bool { return observe(t, "unread mail", server.Unread(t)) == 0 })
 	t.Logf("%d kills came between reading and marking", caught)
-	if tickets, people := count("incident"), count("person"); tickets != rounds*heap || people != heap+1 || caught == 0 {
-		t.Errorf("%d tickets of %d, from %d people", tickets, rounds*heap, people)
+	if tickets, people := count("incident"), count("person"); tickets != rounds*batch || people != batch+1 || caught == 0 {
+		t.Errorf("%d tickets of %d, from %d people", tickets, rounds*batch, people)
 	}
 }

@@ -14,7 +14,7 @@ import (
 	_ "holdfast/app/command"
 )
 
-// binaryVariable names the program under test. It is how TestMain tells the tests where the built one lies.
+// binaryVariable names the environment variable with the path of the program under test. TestMain sets it after building.
 const binaryVariable = "HOLDFAST_BINARY"
 
 func TestMain(m *testing.M) {
@@ -22,9 +22,10 @@ func TestMain(m *testing.M) {
 }
 
 func runTests(m *testing.M) int {
-	folder, err := os.MkdirTemp("", "hf") // short: sockets lie in it, and their paths have to be
+	folder, err := os.MkdirTemp("", "hf") // The name is short because socket paths are limited.
 	if err == nil {
-		err = errors.Join(os.Setenv("TMPDIR", folder), os.Chmod(folder, 0o711)) // servers that run as other users have theirs in it
+		// Servers that run as other users keep their folders in it.
+		err = errors.Join(os.Setenv("TMPDIR", folder), os.Chmod(folder, 0o711))
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
@@ -50,11 +51,11 @@ func runTests(m *testing.M) int {
 	return m.Run()
 }
 
-// notesVariable names the file to which a run adds what it could not check on this computer. build/test.sh shows it.
+// notesVariable names the environment variable with the file that lists what could not be checked here. build/test.sh shows it.
 const notesVariable = "HOLDFAST_TEST_NOTES"
 
-// notChecked says, in the test's own output and in the file for notes, what this computer does not allow to be checked.
-func notChecked(t *testing.T, what string) {
+// reportNotChecked records, in the test log and the notes file, a check that this computer does not allow.
+func reportNotChecked(t *testing.T, what string) {
 	t.Helper()
 	t.Log("NOT CHECKED: " + what)
 	name := os.Getenv(notesVariable)
@@ -71,5 +72,5 @@ func notChecked(t *testing.T, what string) {
 	}
 }
 
-// moduleRoot is the module's folder as the tests see it from theirs.
+// moduleRoot is the module's folder, relative to this package.
 const moduleRoot = "../.."

@@ -9,7 +9,7 @@ import (
 	"holdfast/app/api"
 )
 
-// inviteOverAPI makes an invite without the command, which wants a running program of its own version.
+// inviteOverAPI creates an invite through the API, because the command needs a running program of its own version.
 func (d *device) inviteOverAPI(t *testing.T, role string) string {
 	t.Helper()
 	var invite api.Invite
@@ -17,8 +17,8 @@ func (d *device) inviteOverAPI(t *testing.T, role string) string {
 	return invite.Text
 }
 
-// handLeadTo starts the leading node anew until one with a certain program leads.
-func (c *cluster) handLeadTo(t *testing.T, program string) {
+// moveLeadershipTo restarts the leader until a node that runs the given program leads.
+func (c *cluster) moveLeadershipTo(t *testing.T, program string) {
 	t.Helper()
 	for range 30 {
 		leads, _ := c.leader(t)
@@ -27,7 +27,7 @@ func (c *cluster) handLeadTo(t *testing.T, program string) {
 		}
 		leads.running.stop(t)
 		other := c.nodes[(slices.Index(c.nodes, leads)+1)%len(c.nodes)]
-		await(t, "another node leads", agreeTime, func() bool {
+		await(t, "another node leads", syncTimeout, func() bool {
 			return slices.ContainsFunc(get[api.Members](t, other, "/sync/members").Members, func(m api.Member) bool {
 				return m.Leader && m.Address != leads.ready.Address
 			})
@@ -37,30 +37,30 @@ func (c *cluster) handLeadTo(t *testing.T, program string) {
 	t.Fatal("the lead never came to such a node")
 }
 
-// TestThreeNodesAreUpgradedOneByOne has each version lead while nodes and desktops of both work, also on a kind that only the newer one knows.
+// Each version leads in turn while nodes and desktops of both versions work, also on a kind that only the newer one knows.
 func TestThreeNodesAreUpgradedOneByOne(t *testing.T) {
 	forEachRelease(t, upgradeNodesOneByOne)
 }
 
 func upgradeNodesOneByOne(t *testing.T, old string) {
 	c := startNodes(t, old)
-	c.a, c.b = desktopOn("A", filepath.Join(t.TempDir(), "data")), desktopOn("B", filepath.Join(t.TempDir(), "data"))
+	c.a, c.b = newDesktop("A", filepath.Join(t.TempDir(), "data")), newDesktop("B", filepath.Join(t.TempDir(), "data"))
 	for _, d := range []*device{c.a, c.b} {
 		d.program = old
 		d.run(t, "join", "--data", d.folder, c.nodes[0].inviteOverAPI(t, "desktop"), "--person", "Person "+d.name)
 		d.start(t)
-		await(t, d.name+" knows its person", agreeTime, func() bool { return d.shows(d.person) })
+		await(t, d.name+" knows its person", syncTimeout, func() bool { return d.hasRecord(d.person) })
 	}
-	c.a.as(t, "")
+	c.a.restartWith(t, "")
 
 	var made []string
 	work := func(when string) {
 		t.Helper()
 		tickets := []string{c.a.create(t, map[string]any{"title": "New " + when}).ID, c.b.create(t, map[string]any{"title": "Old " + when}).ID}
 		made = append(made, tickets...)
-		await(t, "both desktops have the tickets with their numbers "+when, agreeTime, func() bool {
+		await(t, "both desktops have the tickets with their numbers "+when, syncTimeout, func() bool {
 			return !slices.ContainsFunc(tickets, func(id string) bool {
-				return !c.a.shows(id) || !c.b.shows(id) || c.a.ticket(t, id).Number == nil || c.b.ticket(t, id).Number == nil
+				return !c.a.hasRecord(id) || !c.b.hasRecord(id) || c.a.ticket(t, id).Number == nil || c.b.ticket(t, id).Number == nil
 			})
 		})
 	}
@@ -68,24 +68,24 @@ func upgradeNodesOneByOne(t *testing.T, old string) {
 		return slices.ContainsFunc(get[api.SyncStatus](t, c.a, "/sync").Notices, func(notice api.Check) bool { return notice.Name == "older_node" })
 	}
 	work("with old nodes")
-	await(t, "the new desktop warns of the old nodes", agreeTime, warned)
-	c.nodes[2].as(t, "")
-	c.handLeadTo(t, old)
+	await(t, "the new desktop warns of the old nodes", syncTimeout, warned)
+	c.nodes[2].restartWith(t, "")
+	c.moveLeadershipTo(t, old)
 	work("under an old leader")
-	var problem api.RecordView // it waits for a leader that knows its kind, and the ticket behind it
+	var problem api.RecordView // It waits for a leader that knows its kind, and so does the ticket queued behind it.
 	c.a.call(t, http.MethodPost, "/records/problem", map[string]any{"fields": map[string]any{"title": "VPN drops"}}, &problem)
 	made = append(made, problem.ID, c.a.create(t, map[string]any{"title": "Behind the problem"}).ID)
-	c.nodes[1].as(t, "")
-	c.handLeadTo(t, "")
+	c.nodes[1].restartWith(t, "")
+	c.moveLeadershipTo(t, "")
 	work("under a new leader")
-	awaitSame(t, c.everyone()...)
-	c.nodes[0].as(t, "")
-	c.b.as(t, "")
+	awaitConverged(t, c.allDevices()...)
+	c.nodes[0].restartWith(t, "")
+	c.b.restartWith(t, "")
 	work("after the upgrade")
-	awaitSame(t, c.everyone()...)
+	awaitConverged(t, c.allDevices()...)
 
 	for _, id := range made {
-		await(t, "the last desktop to be upgraded shows "+id, agreeTime, func() bool { return c.b.shows(id) })
+		await(t, "the last desktop to be upgraded shows "+id, syncTimeout, func() bool { return c.b.hasRecord(id) })
 		if view := get[api.RecordView](t, c.b, "/records/"+id); view.Number == nil {
 			t.Errorf("%q has no number", view.Title)
 		}
@@ -96,5 +96,5 @@ func upgradeNodesOneByOne(t *testing.T, old string) {
 	if warned() {
 		t.Error("the warning stays after the upgrade")
 	}
-	denseNumbers(t, c.b, siteCode)
+	checkDenseNumbers(t, c.b, siteCode)
 }

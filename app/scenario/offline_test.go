@@ -11,7 +11,7 @@ import (
 	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 )
 
-// offlineTickets is how many tickets both desktops change while they are offline, offlineNew how many each makes.
+// offlineTickets is how many tickets both desktops edit while offline, and offlineNew how many each creates.
 const (
 	offlineTickets = 10
 	offlineNew     = 5
@@ -19,15 +19,15 @@ const (
 
 const fiveLines = "The printer on floor 2\nprints blank pages\nsince this morning\nwith every driver\nfrom every computer"
 
-// testOffline lets both desktops change the same tickets without seeing each other and come back one after the other. What registers show
-// afterwards follows from the script alone, so it is the same whoever comes back first.
+// testOffline lets both desktops edit the same tickets offline and reconnect one after the other. The registers' final values follow
+// from the script alone, whichever desktop reconnects first.
 func (c *cluster) testOffline(t *testing.T, first, second *device) {
-	before := c.a.total(t)
-	tickets := c.offlineBase(t)
+	before := c.a.countIncidents(t)
+	tickets := c.createSharedTickets(t)
 	c.a.pause(t)
 	c.b.pause(t)
 	for i, id := range tickets {
-		c.editApart(t, i, id)
+		c.editConcurrently(t, i, id)
 	}
 	for i := range offlineNew {
 		for _, d := range []*device{c.a, c.b} {
@@ -35,11 +35,11 @@ func (c *cluster) testOffline(t *testing.T, first, second *device) {
 		}
 	}
 	first.resume(t)
-	await(t, first.name+"'s work is agreed", agreeTime, func() bool { return c.settled(first) })
+	await(t, first.name+"'s work is agreed", syncTimeout, func() bool { return c.isSynced(first) })
 	second.resume(t)
-	awaitSame(t, c.everyone()...)
-	awaitTotal(t, c.a, before+offlineTickets+2*offlineNew)
-	denseNumbers(t, c.a, siteCode)
+	awaitConverged(t, c.allDevices()...)
+	awaitIncidentCount(t, c.a, before+offlineTickets+2*offlineNew)
+	checkDenseNumbers(t, c.a, siteCode)
 	for _, d := range []*device{c.nodes[0], c.a, c.b} {
 		review := get[api.Review](t, d, "/conflicts")
 		for i, id := range tickets {
@@ -50,24 +50,24 @@ func (c *cluster) testOffline(t *testing.T, first, second *device) {
 	}
 }
 
-// offlineBase makes the tickets that both change, in progress and known to everyone.
-func (c *cluster) offlineBase(t *testing.T) []string {
+// createSharedTickets creates the tickets that both will edit, in progress and synced to all devices.
+func (c *cluster) createSharedTickets(t *testing.T) []string {
 	t.Helper()
 	var ids []string
 	for i := range offlineTickets {
 		id := c.a.create(t, map[string]any{
 			"title": fmt.Sprintf("Blank pages %d", i), "description": fiveLines, "tags": []string{"common"}, "urgency": "3", "impact": "3",
-			"service": c.service(t),
+			"service": c.ensureService(t),
 		}).ID
 		c.a.transition(t, id, "in_progress", nil)
 		ids = append(ids, id)
 	}
-	awaitSame(t, c.everyone()...)
+	awaitConverged(t, c.allDevices()...)
 	return ids
 }
 
-// service gives a service that tickets can be about, and makes it at first.
-func (c *cluster) service(t *testing.T) string {
+// ensureService returns a service for tickets to refer to, and creates it on first use.
+func (c *cluster) ensureService(t *testing.T) string {
 	t.Helper()
 	if rows := c.a.list(t, "/services"); len(rows) > 0 {
 		return rows[0].ID
@@ -77,24 +77,24 @@ func (c *cluster) service(t *testing.T) string {
 	return view.ID
 }
 
-// order gives the desktops in the order in which they set the registers of ticket i: the second is the later.
-func (c *cluster) order(i int) [2]*device {
+// editOrder returns the desktops in the order in which they set the registers of ticket i.
+func (c *cluster) editOrder(i int) [2]*device {
 	if i%2 == 0 {
 		return [2]*device{c.a, c.b}
 	}
 	return [2]*device{c.b, c.a}
 }
 
-// editApart is what both do to ticket i.
-func (c *cluster) editApart(t *testing.T, i int, id string) {
+// editConcurrently makes both desktops' offline edits of ticket i.
+func (c *cluster) editConcurrently(t *testing.T, i int, id string) {
 	t.Helper()
-	for n, d := range c.order(i) {
+	for n, d := range c.editOrder(i) {
 		d.set(t, id, "title", titleBy(d, i))
 		d.set(t, id, "assignee", get[api.Me](t, d, "/me").Person.ID)
 		d.set(t, id, "urgency", urgencyBy(n))
-		d.say(t, id, "reply", "Reply by "+d.name)
-		d.say(t, id, "note", "Note by "+d.name)
-		nextMillisecond(t)
+		d.addComment(t, id, "reply", "Reply by "+d.name)
+		d.addComment(t, id, "note", "Note by "+d.name)
+		awaitNextMillisecond(t)
 	}
 	c.a.tag(t, id, "add", "from-a")
 	c.b.tag(t, id, "add", "from-b")
@@ -102,44 +102,44 @@ func (c *cluster) editApart(t *testing.T, i int, id string) {
 	if added(i) {
 		c.b.tag(t, id, "add", "common")
 	}
-	if overlapping(i) {
-		c.a.rewrite(t, id, "description", replacing("since this morning", "since Monday, says A"))
-		nextMillisecond(t)
-		c.b.rewrite(t, id, "description", replacing("since this morning", "since Tuesday, says B"))
+	if hasOverlappingEdits(i) {
+		c.a.rewrite(t, id, "description", replacer("since this morning", "since Monday, says A"))
+		awaitNextMillisecond(t)
+		c.b.rewrite(t, id, "description", replacer("since this morning", "since Tuesday, says B"))
 	} else {
-		c.a.rewrite(t, id, "description", replacing("floor 2", "floor 3"))
-		c.b.rewrite(t, id, "description", replacing("every computer", "computer PC-7"))
+		c.a.rewrite(t, id, "description", replacer("floor 2", "floor 3"))
+		c.b.rewrite(t, id, "description", replacer("every computer", "computer PC-7"))
 	}
-	// Neither step is allowed after the other one.
+	// Neither transition is allowed after the other.
 	c.a.transition(t, id, "resolved", map[string]any{"resolution_text": "A changed the fuser"})
 	c.b.transition(t, id, "cancelled", map[string]any{"cancel_reason": "The caller gave up, says B"})
 }
 
 func added(i int) bool { return i%3 == 0 }
 
-func overlapping(i int) bool { return i >= offlineTickets/2 }
+func hasOverlappingEdits(i int) bool { return i >= offlineTickets/2 }
 
 func titleBy(d *device, i int) string { return fmt.Sprintf("Blank pages %d, says %s", i, d.name) }
 
-// urgencyBy gives the urgency that the earlier (0) or the later (1) of two sets.
+// urgencyBy returns the urgency that the earlier (0) or the later (1) editor sets.
 func urgencyBy(n int) string { return []string{"2", "1"}[n] }
 
-func replacing(old, by string) func(string) string {
+func replacer(old, by string) func(string) string {
 	return func(text string) string { return strings.Replace(text, old, by, 1) }
 }
 
-// nextMillisecond waits until clocks show another time, so that what follows is later than what was before.
-func nextMillisecond(t *testing.T) {
+// awaitNextMillisecond waits for the clock to advance, so that the next edit has a later time.
+func awaitNextMillisecond(t *testing.T) {
 	t.Helper()
 	now := time.Now().UnixMilli()
-	await(t, "the clock goes on", time.Second, func() bool { return time.Now().UnixMilli() > now })
+	await(t, "the clock goes on", time.Second, func() bool { return observe(t, "the clock", time.Now().UnixMilli()) > now })
 }
 
-// checkMerged holds what a device shows of ticket i against what the script must lead to.
+// checkMerged compares a device's view of ticket i with the result that the script must produce.
 func (c *cluster) checkMerged(t *testing.T, d *device, i int, id string) {
 	t.Helper()
 	view := d.ticket(t, id)
-	earlier, later := c.order(i)[0], c.order(i)[1]
+	earlier, later := c.editOrder(i)[0], c.editOrder(i)[1]
 	for field, values := range map[string][2]any{
 		"title":    {titleBy(earlier, i), titleBy(later, i)},
 		"assignee": {get[api.Me](t, earlier, "/me").Person.ID, get[api.Me](t, later, "/me").Person.ID},
@@ -154,9 +154,9 @@ func (c *cluster) checkMerged(t *testing.T, d *device, i int, id string) {
 		}
 	}
 	for kind, want := range map[string][]string{"reply": {"Reply by A", "Reply by B"}, "note": {"Note by A", "Note by B"}} {
-		said := saidOn(&view, kind)
+		said := commentsOn(&view, kind)
 		for _, text := range want {
-			if n := count(said, text); n != 1 {
+			if n := countOccurrences(said, text); n != 1 {
 				t.Errorf("%s: %q stands %d times in ticket %d", d.name, text, n, i)
 			}
 		}
@@ -178,8 +178,8 @@ func (c *cluster) checkDescription(t *testing.T, d *device, i int, view *ticketa
 	if strings.Contains(text, "<<<") || strings.Contains(text, ">>>") {
 		t.Errorf("%s: the description of ticket %d carries conflict markers: %q", d.name, i, text)
 	}
-	if !overlapping(i) {
-		want := replacing("every computer", "computer PC-7")(replacing("floor 2", "floor 3")(fiveLines))
+	if !hasOverlappingEdits(i) {
+		want := replacer("every computer", "computer PC-7")(replacer("floor 2", "floor 3")(fiveLines))
 		if text != want || len(shown.Conflicts) != 0 {
 			t.Errorf("%s: the description of ticket %d is %q with %d conflicts, want %q", d.name, i, text, len(shown.Conflicts), want)
 		}
@@ -194,7 +194,7 @@ func (c *cluster) checkDescription(t *testing.T, d *device, i int, view *ticketa
 	}
 }
 
-// checkReview looks for every loser in the list of conflicts.
+// checkReview checks that every losing value is in the list of sync conflicts.
 func (c *cluster) checkReview(t *testing.T, d *device, review *api.Review, i int, id string) {
 	t.Helper()
 	var fields []string
@@ -209,7 +209,7 @@ func (c *cluster) checkReview(t *testing.T, d *device, review *api.Review, i int
 	}
 	slices.Sort(fields)
 	want := []string{"assignee", "title", "urgency"}
-	if overlapping(i) {
+	if hasOverlappingEdits(i) {
 		want = []string{"assignee", "description", "title", "urgency"}
 	}
 	if !slices.Equal(fields, want) {
@@ -217,7 +217,7 @@ func (c *cluster) checkReview(t *testing.T, d *device, review *api.Review, i int
 	}
 }
 
-// checkParked looks for the step that no longer fitted: it is the one of whoever came back second.
+// checkParked checks that the transition of the desktop that reconnected second is parked.
 func (c *cluster) checkParked(t *testing.T, d *device, review *api.Review, id string, second *device) {
 	t.Helper()
 	status, typed := "resolved", "The caller gave up, says B"
@@ -228,7 +228,7 @@ func (c *cluster) checkParked(t *testing.T, d *device, review *api.Review, id st
 	if view.Status.Key != status {
 		t.Errorf("%s: the ticket is %s, want %s", d.name, view.Status.Key, status)
 	}
-	if notes := saidOn(&view, "note"); !slices.ContainsFunc(notes, func(note string) bool { return strings.Contains(note, typed) }) {
+	if notes := commentsOn(&view, "note"); !slices.ContainsFunc(notes, func(note string) bool { return strings.Contains(note, typed) }) {
 		t.Errorf("%s: what was typed with the parked step is no note: %q", d.name, notes)
 	}
 	i := slices.IndexFunc(review.Parked, func(p api.Parked) bool { return p.Record.ID == id })
@@ -243,7 +243,7 @@ func (c *cluster) checkParked(t *testing.T, d *device, review *api.Review, id st
 	}
 }
 
-func count(texts []string, wanted string) int {
+func countOccurrences(texts []string, wanted string) int {
 	n := 0
 	for _, text := range texts {
 		if text == wanted {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -15,60 +16,61 @@ import (
 	"time"
 )
 
-// Deadlines are for the slowest machine that the tests should pass on; what is awaited comes long before.
+// The timeouts allow for the slowest supported test machine. Conditions usually hold long before.
 const (
-	startTime   = 30 * time.Second
-	commandTime = time.Minute
-	agreeTime   = 40 * time.Second
-	pollTime    = 5 * time.Millisecond
-	pollTimeMax = 100 * time.Millisecond
+	startTimeout    = 30 * time.Second
+	commandTimeout  = time.Minute
+	syncTimeout     = 40 * time.Second
+	minPollInterval = 5 * time.Millisecond
+	maxPollInterval = 100 * time.Millisecond
 )
 
-// await asks again and again until ready says yes, and gives how long that took. It fails the test after the deadline.
-func await(t *testing.T, what string, deadline time.Duration, ready func() bool) time.Duration {
+// await polls until ready returns true, and returns how long that took. After the deadline it fails the test, naming the condition and
+// the last values observed.
+func await(t *testing.T, condition string, deadline time.Duration, ready func() bool) time.Duration {
 	t.Helper()
 	began := time.Now()
-	for !ready() {
+	for polled := began; !ready(); polled = time.Now() {
 		if time.Since(began) > deadline {
-			t.Fatalf("waited %v in vain: %s", deadline, what)
+			t.Fatalf("timed out after %v waiting until %s; last values:\n%s", deadline, condition, observationsOf(t).since(polled))
 		}
-		time.Sleep(min(pollTime+time.Since(began)/10, pollTimeMax)) // answering takes the processors from what is awaited
+		time.Sleep(min(minPollInterval+time.Since(began)/10, maxPollInterval)) // Back off, because polling competes for the processors.
 	}
 	return time.Since(began)
 }
 
-// dumpBytes is how much is shown of what a command that hangs says about itself.
+// dumpBytes limits how much of a hanging command's stack dump is shown.
 const dumpBytes = 30 << 10
 
-// finished is what a command that has ended left behind.
-type finished struct {
+// commandResult is the output and exit code of a finished command.
+type commandResult struct {
 	stdout, stderr string
 	code           int
 }
 
-// underTest gives the program under test, by way of a command that puts it somewhere.
-func underTest(within []string) []string {
-	return append(slices.Clip(within), os.Getenv(binaryVariable))
+// programUnderTest returns the command line of the program under test, after an optional prefix that runs it on another host.
+func programUnderTest(hostPrefix []string) []string {
+	return append(slices.Clip(hostPrefix), os.Getenv(binaryVariable))
 }
 
-// holdfast runs a command to its end.
-func holdfast(t *testing.T, args ...string) finished {
+// runHoldfast runs a command to completion.
+func runHoldfast(t *testing.T, args ...string) commandResult {
 	t.Helper()
-	return holdfastBy(t, underTest(nil), args...)
+	return runHoldfastWith(t, programUnderTest(nil), args...)
 }
 
-// holdfastBy runs a command with a program, perhaps by way of another one, which puts it somewhere.
-func holdfastBy(t *testing.T, by []string, args ...string) finished {
+// runHoldfastWith runs a command to completion. prefix is the program, perhaps preceded by a command that runs it on another host.
+func runHoldfastWith(t *testing.T, prefix []string, args ...string) commandResult {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), commandTime)
+	ctx, cancel := context.WithTimeout(t.Context(), commandTimeout)
 	defer cancel()
-	words := slices.Concat(by, args)
+	words := slices.Concat(prefix, args)
 	c := exec.CommandContext(ctx, words[0], words[1:]...)
-	c.SysProcAttr = ownGroup()
+	c.SysProcAttr = ownProcessGroup()
 	var stdout, stderr bytes.Buffer
 	c.Stdout, c.Stderr = &stdout, &stderr
-	c.Cancel = func() error { return c.Process.Signal(syscall.SIGQUIT) } // it says where it hangs
-	c.WaitDelay = startTime
+	c.Cancel = func() error { return c.Process.Signal(syscall.SIGQUIT) } // This makes it dump its stacks.
+	c.WaitDelay = startTimeout
 	err := c.Run()
 	var exit *exec.ExitError
 	if err != nil && !errors.As(err, &exit) {
@@ -77,55 +79,56 @@ func holdfastBy(t *testing.T, by []string, args ...string) finished {
 	if ctx.Err() != nil {
 		t.Fatalf("holdfast %q did not end: %.*s", args, dumpBytes, stderr.String())
 	}
-	return finished{stdout: stdout.String(), stderr: stderr.String(), code: c.ProcessState.ExitCode()}
+	observe(t, fmt.Sprintf("holdfast %q", args), stdout.String()+stderr.String())
+	return commandResult{stdout: stdout.String(), stderr: stderr.String(), code: c.ProcessState.ExitCode()}
 }
 
-// succeed runs a command that has to work and gives what it printed.
-func succeed(t *testing.T, args ...string) string {
+// mustRun runs a command, fails the test unless it succeeds, and returns its standard output.
+func mustRun(t *testing.T, args ...string) string {
 	t.Helper()
-	end := holdfast(t, args...)
+	end := runHoldfast(t, args...)
 	if end.code != 0 {
 		t.Fatalf("holdfast %q ended with %d: %s", args, end.code, end.stderr)
 	}
 	return end.stdout
 }
 
-// printed runs a command that has to work and reads its JSON.
-func printed[T any](t *testing.T, args ...string) T {
+// mustRunJSON runs a command with --json, fails the test unless it succeeds, and decodes its output.
+func mustRunJSON[T any](t *testing.T, args ...string) T {
 	t.Helper()
 	var value T
-	out := succeed(t, append(args, "--json")...)
+	out := mustRun(t, append(args, "--json")...)
 	if err := json.Unmarshal([]byte(out), &value); err != nil {
 		t.Fatalf("holdfast %q printed no JSON (%v): %.300s", args, err, out)
 	}
 	return value
 }
 
-// process is a Holdfast that runs until it is told to stop.
+// process is a long-running Holdfast process.
 type process struct {
 	command *exec.Cmd
-	stderr  *tail
+	stderr  *tailBuffer
 	done    chan struct{} // closed once it has ended
 }
 
 // launch starts a process that is killed when the test ends.
 func launch(t *testing.T, args ...string) *process {
 	t.Helper()
-	return launchBy(t, underTest(nil), args...)
+	return launchWith(t, programUnderTest(nil), args...)
 }
 
-func launchBy(t *testing.T, by []string, args ...string) *process {
+func launchWith(t *testing.T, prefix []string, args ...string) *process {
 	t.Helper()
-	words := slices.Concat(by, args)
-	p := &process{command: exec.Command(words[0], words[1:]...), stderr: &tail{}, done: make(chan struct{})}
-	p.command.SysProcAttr = ownGroup()
+	words := slices.Concat(prefix, args)
+	p := &process{command: exec.Command(words[0], words[1:]...), stderr: &tailBuffer{}, done: make(chan struct{})}
+	p.command.SysProcAttr = ownProcessGroup()
 	p.command.Stderr = p.stderr
 	if err := p.command.Start(); err != nil {
 		t.Fatal(err)
 	}
 	go func() {
 		defer close(p.done)
-		// How it ended is asked of the process state.
+		// Callers read the result from ProcessState.
 		_ = p.command.Wait()
 	}()
 	t.Cleanup(func() {
@@ -152,7 +155,7 @@ func (p *process) kill(t *testing.T) {
 	<-p.done
 }
 
-// stop asks the process to end, as Ctrl+C does, and gives its exit code.
+// stop sends SIGTERM, waits for the process to end, and returns its exit code.
 func (p *process) stop(t *testing.T) int {
 	t.Helper()
 	if err := p.command.Process.Signal(syscall.SIGTERM); err != nil {
@@ -166,12 +169,12 @@ func (p *process) awaitEnd(t *testing.T) {
 	t.Helper()
 	select {
 	case <-p.done:
-	case <-time.After(startTime):
-		t.Fatalf("the process does not end: %s", p.stderr)
+	case <-time.After(startTimeout):
+		t.Fatalf("timed out after %v waiting until the process ends; last output: %s", startTimeout, p.stderr)
 	}
 }
 
-func (p *process) ended() bool {
+func (p *process) hasEnded() bool {
 	select {
 	case <-p.done:
 		return true
@@ -180,7 +183,7 @@ func (p *process) ended() bool {
 	}
 }
 
-// readiness is what the file of --ready says.
+// readiness is the content of the --ready file.
 type readiness struct {
 	URL     string            `json:"url"`
 	Token   string            `json:"token"`
@@ -189,35 +192,35 @@ type readiness struct {
 	Gateway map[string]string `json:"gateway"`
 }
 
-// awaitReady waits for the file of --ready.
+// awaitReady waits for the --ready file and returns its content.
 func (p *process) awaitReady(t *testing.T, file string) readiness {
 	t.Helper()
 	var ready readiness
-	await(t, "the program is ready", startTime, func() bool {
+	await(t, "the program is ready", startTimeout, func() bool {
 		raw, err := os.ReadFile(file)
 		if err == nil {
 			err = json.Unmarshal(raw, &ready)
 		}
-		if err != nil && p.ended() {
+		if err != nil && p.hasEnded() {
 			t.Fatalf("the program ended with %d instead of getting ready: %s", p.command.ProcessState.ExitCode(), p.stderr)
 		}
-		return err == nil
+		return observe(t, "reading the --ready file", err) == nil
 	})
 	return ready
 }
 
-// readyFile gives a name for --ready that nothing lies at.
+// readyFile returns an unused path for --ready.
 func readyFile(t *testing.T) string { return filepath.Join(t.TempDir(), "ready.json") }
 
-// tail keeps the last part of what a process says.
-type tail struct {
+// tailBuffer keeps the last tailBytes of a process's output.
+type tailBuffer struct {
 	mu   sync.Mutex
 	text []byte
 }
 
 const tailBytes = 2 << 10
 
-func (l *tail) Write(part []byte) (int, error) {
+func (l *tailBuffer) Write(part []byte) (int, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.text = append(l.text, part...)
@@ -225,7 +228,7 @@ func (l *tail) Write(part []byte) (int, error) {
 	return len(part), nil
 }
 
-func (l *tail) String() string {
+func (l *tailBuffer) String() string {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return string(l.text)

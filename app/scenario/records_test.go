@@ -7,13 +7,13 @@ import (
 	"testing"
 )
 
-// A desk worked by commands alone, as a script does it: each finds what the one before left.
+// A script works the desk through commands alone. Each command must see the results of the previous one.
 func TestRecordsOfAnyKindByCommand(t *testing.T) {
 	t.Parallel()
-	folder := foundSite(t, "LYO", "Ada Lovelace", "--starter", "--sample")
+	folder := initSite(t, "LYO", "Ada Lovelace", "--starter", "--sample")
 	say := func(words ...string) string {
 		t.Helper()
-		return succeed(t, append([]string{"--data", folder}, words...)...)
+		return mustRun(t, append([]string{"--data", folder}, words...)...)
 	}
 	say("new", "incident", "title==SUM(1) does not add up", "caller=Ada Lovelace", "channel=Phone", "impact=3", "urgency=2", "tags=sheet", "tags=sums")
 	if got := say("show", "7"); !strings.Contains(got, "INC-LYO-00007  =SUM(1) does not add up") || !strings.Contains(got, "sheet") ||
@@ -54,7 +54,8 @@ func TestRecordsOfAnyKindByCommand(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := "INC-LYO-00007|'=SUM(1) does not add up|Ada Lovelace|sheet|Remote access (VPN)" // what was typed is no formula in a spreadsheet
+	// Typed text must not become a spreadsheet formula.
+	want := "INC-LYO-00007|'=SUM(1) does not add up|Ada Lovelace|sheet|Remote access (VPN)"
 	if len(rows) != 2 || strings.Join(rows[1], "|") != want {
 		t.Errorf("the table has %q, want one row %q", rows, want)
 	}
@@ -80,7 +81,7 @@ func TestRecordsOfAnyKindByCommand(t *testing.T) {
 	for words, named := range map[string]string{
 		"list|car": "incident", "list|incident|--filter|status:opne": "In progress", "change|7|colour=red": "urgency", "change|7|impact=huge": "Medium", "change|REQ-LYO-00001|status=fulfilled": "no way leads to", "show|VPN": "several",
 	} {
-		refused := holdfast(t, append([]string{"--data", folder}, strings.Split(words, "|")...)...)
+		refused := runHoldfast(t, append([]string{"--data", folder}, strings.Split(words, "|")...)...)
 		if refused.code != 1 || !strings.Contains(refused.stderr, named) {
 			t.Errorf("%s ends with %d and says %q, want 1 and %q among what there is", words, refused.code, refused.stderr, named)
 		}

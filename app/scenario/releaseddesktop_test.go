@@ -11,13 +11,13 @@ import (
 	governanceapi "holdfast/backend/itsm/governance/httpapi"
 )
 
-// published puts files into the draft of a device and publishes them.
-func published(t *testing.T, d *device, files map[string]func(before string) string) string {
+// publishFiles writes files to a device's configuration draft and publishes it.
+func publishFiles(t *testing.T, d *device, files map[string]func(before string) string) string {
 	t.Helper()
 	for name, write := range files {
 		path := "/config/file?path=" + name
 		var file api.ConfigFile
-		_ = d.try(http.MethodGet, path, nil, &file) // one that is not there yet has no text
+		_ = d.try(http.MethodGet, path, nil, &file) // A file that does not exist yet has no text.
 		var edited api.ConfigEdited
 		if err := d.try(http.MethodPut, path, map[string]any{"text": write(file.Text), "base": file.Commit}, &edited); err != nil || len(edited.Problems) > 0 {
 			t.Fatalf("%s: %v %+v", name, err, edited.Problems)
@@ -30,8 +30,8 @@ func published(t *testing.T, d *device, files map[string]func(before string) str
 	return publication.Commit
 }
 
-// callsAllHands reports whether the priorities of a kind have the label that the test publishes.
-func callsAllHands(kind api.KindView) bool {
+// hasAllHandsPriority reports whether a kind's priorities include the label that the test publishes.
+func hasAllHandsPriority(kind api.KindView) bool {
 	return slices.ContainsFunc(kind.Fields, func(f api.FieldMeta) bool {
 		return f.Name == "priority" && slices.ContainsFunc(f.Choices, func(c api.Choice) bool { return c.Label == "All hands" })
 	})
@@ -50,16 +50,16 @@ func syncReleasedDesktop(t *testing.T, program string) {
 	node.start(t)
 	c.nodes = []*device{node}
 	c.a = c.join(t, "A", "Ada Lovelace")
-	old := desktopOn("old", filepath.Join(t.TempDir(), "data"))
+	old := newDesktop("old", filepath.Join(t.TempDir(), "data"))
 	old.program = program
 	old.run(t, "join", "--data", old.folder, node.invite(t, "desktop"), "--person", "Blaise Pascal", "--device", "Old desktop")
 	old.start(t)
-	await(t, "both know both people", agreeTime, func() bool {
+	await(t, "both know both people", syncTimeout, func() bool {
 		return get[api.Page](t, old, "/people").Total == 2 && get[api.Page](t, c.a, "/people").Total == 2
 	})
 
 	text := func(content string) func(string) string { return func(string) string { return content } }
-	commit := published(t, c.a, map[string]func(string) string{
+	commit := publishFiles(t, c.a, map[string]func(string) string{
 		"priorities.yaml":      func(before string) string { return strings.Replace(before, "label: Critical", "label: All hands", 1) },
 		"fields/incident.yaml": text("kinds: [incident]\nfields:\n  - {key: floor, label: Floor, type: text}\n"),
 		"rights/problems.yaml": text("rights:\n  - role: administrator\n    may: [\"problem.*\"]\n"),
@@ -69,9 +69,9 @@ func syncReleasedDesktop(t *testing.T, program string) {
 		"templates/kinds/vpn.yaml": text("label: VPN again\nkind: problem\nfields:\n  title: VPN drops\n"),
 	})
 	for _, d := range []*device{c.a, old} {
-		await(t, d.name+" follows the configuration", agreeTime, func() bool { return get[api.ConfigStatus](t, d, "/config").Commit == commit })
+		await(t, d.name+" follows the configuration", syncTimeout, func() bool { return get[api.ConfigStatus](t, d, "/config").Commit == commit })
 	}
-	if !slices.ContainsFunc(get[api.Meta](t, old, "/meta").Kinds, callsAllHands) {
+	if !slices.ContainsFunc(get[api.Meta](t, old, "/meta").Kinds, hasAllHandsPriority) {
 		t.Error("the old desktop says that it follows, and calls the priority as before")
 	}
 
@@ -83,13 +83,13 @@ func syncReleasedDesktop(t *testing.T, program string) {
 	if err := c.a.try(http.MethodPost, "/records/"+ticket.ID+"/links", map[string]any{"as": "caused_by", "to": problem.ID}, nil); err != nil {
 		t.Fatal(err)
 	}
-	await(t, "the old desktop shows the ticket", agreeTime, func() bool { return old.shows(ticket.ID) })
+	await(t, "the old desktop shows the ticket", syncTimeout, func() bool { return old.hasRecord(ticket.ID) })
 	if err := old.try(http.MethodPost, "/records/"+ticket.ID+"/changes", map[string]any{"changes": []any{
 		map[string]any{"op": "set", "field": "location", "value": "Building 2"},
 	}}, nil); err != nil {
 		t.Fatal(err)
 	}
-	await(t, "the new desktop shows what the old one changed", agreeTime, func() bool {
+	await(t, "the new desktop shows what the old one changed", syncTimeout, func() bool {
 		return fieldOf(t, new(c.a.ticket(t, ticket.ID).RecordView), "location").Value == "Building 2"
 	})
 	if floor := fieldOf(t, new(c.a.ticket(t, ticket.ID).RecordView), "own_floor"); floor.Value != "Cellar" {
@@ -99,24 +99,25 @@ func syncReleasedDesktop(t *testing.T, program string) {
 		t.Errorf("the links are %+v", links)
 	}
 	mine := old.create(t, map[string]any{"title": "From the old desktop"})
-	await(t, "the ticket of the old desktop has its number", agreeTime, func() bool { return c.a.shows(mine.ID) && c.a.ticket(t, mine.ID).Number != nil })
-	awaitSame(t, node, c.a, old)
-	followsNewRemovals(t, c.a, old)
-	awaitSame(t, node, c.a, old)
+	await(t, "the ticket of the old desktop has its number", syncTimeout, func() bool { return c.a.hasRecord(mine.ID) && c.a.ticket(t, mine.ID).Number != nil })
+	awaitConverged(t, node, c.a, old)
+	checkFollowsNewErasures(t, c.a, old)
+	awaitConverged(t, node, c.a, old)
 }
 
-// followsNewRemovals removes what the first release could not: tags, a login, and the past of a text alone.
-func followsNewRemovals(t *testing.T, current, old *device) {
+// checkFollowsNewErasures erases what the first release could not (tags, a login, and only the history of a text) and checks the old
+// desktop.
+func checkFollowsNewErasures(t *testing.T, current, old *device) {
 	t.Helper()
-	ticket := current.create(t, map[string]any{"title": "Called by " + pasted}).ID
+	ticket := current.create(t, map[string]any{"title": "Called by " + pastedPassword}).ID
 	current.set(t, ticket, "title", "Called by somebody")
-	current.tag(t, ticket, "add", pasted)
+	current.tag(t, ticket, "add", pastedPassword)
 	var person api.RecordView
-	current.call(t, http.MethodPost, "/records/person", map[string]any{"fields": map[string]any{"title": "Eva", "login": pasted}}, &person)
-	awaitSame(t, current, old)
+	current.call(t, http.MethodPost, "/records/person", map[string]any{"fields": map[string]any{"title": "Eva", "login": pastedPassword}}, &person)
+	awaitConverged(t, current, old)
 	places := []governanceapi.RemovedPlace{{Record: ticket, Field: "title", Former: true}, {Record: ticket, Field: "tags"}, {Record: person.ID, Field: "login"}}
 	current.call(t, http.MethodPost, "/removals", map[string]any{"places": places, "why": "Asked for"}, nil)
-	await(t, "it has left the old desktop's disk", agreeTime, func() bool { return len(telling(t, old)) == 0 })
+	await(t, "it has left the old desktop's disk", syncTimeout, func() bool { return len(filesWithPassword(t, old)) == 0 })
 	if title := old.ticket(t, ticket).Title; title != "Called by somebody" {
 		t.Errorf("the old desktop shows %q", title)
 	}

@@ -10,7 +10,7 @@ import (
 	"testing"
 )
 
-// The commits of the releases that people run beside newer versions.
+// The commits of the releases that may run alongside newer versions.
 const (
 	firstRelease  = "00eee5a"
 	latestRelease = "95f1380a"
@@ -53,7 +53,7 @@ func releasedProgram(t *testing.T, commit string) string {
 	t.Helper()
 	program, err := releaseBuilds[commit]()
 	if errors.Is(err, errNotInClone) {
-		notChecked(t, fmt.Sprintf("release %s beside this version: %v", commit, err))
+		reportNotChecked(t, fmt.Sprintf("release %s beside this version: %v", commit, err))
 	} else if err != nil {
 		t.Fatalf("release %s does not build: %v", commit, err)
 	}

@@ -10,8 +10,8 @@ import (
 	"holdfast/app/api"
 )
 
-// copyOf copies the folder of a running device, which is stopped for it.
-func (d *device) copyOf(t *testing.T) string {
+// copyFolder stops a running device to copy its folder.
+func (d *device) copyFolder(t *testing.T) string {
 	t.Helper()
 	d.running.stop(t)
 	copied := t.TempDir()
@@ -34,14 +34,14 @@ func (d *device) restoreFrom(t *testing.T, copied string) {
 	}
 }
 
-// awaitNotice waits for a notice. The device may be entering its site again meanwhile.
+// awaitNotice waits for a notice. The device may be reopening its site meanwhile.
 func (d *device) awaitNotice(t *testing.T, name string) {
 	t.Helper()
-	await(t, d.name+" shows the notice "+name, agreeTime, func() bool { return d.notice(name) != "" })
+	await(t, d.name+" shows the notice "+name, syncTimeout, func() bool { return d.notice(name) != "" })
 }
 
-// tickets creates numbered tickets and gives their numbers by id.
-func (d *device) tickets(t *testing.T, numbers map[string]string, titles ...string) {
+// createNumberedTickets creates tickets and stores their numbers in the map, by ID.
+func (d *device) createNumberedTickets(t *testing.T, numbers map[string]string, titles ...string) {
 	t.Helper()
 	for _, title := range titles {
 		id := d.create(t, map[string]any{"title": title}).ID
@@ -49,7 +49,7 @@ func (d *device) tickets(t *testing.T, numbers map[string]string, titles ...stri
 	}
 }
 
-func (d *device) keepsNumbers(t *testing.T, numbers map[string]string) {
+func (d *device) checkNumbersKept(t *testing.T, numbers map[string]string) {
 	t.Helper()
 	for id, want := range numbers {
 		if got := d.awaitNumber(t, id); got != want {
@@ -58,31 +58,31 @@ func (d *device) keepsNumbers(t *testing.T, numbers map[string]string) {
 	}
 }
 
-func founderAndLaptop(t *testing.T) (founder, laptop *device) {
+func startFounderAndLaptop(t *testing.T) (founder, laptop *device) {
 	t.Helper()
-	founder = desktopOn("Founder", foundSite(t, siteCode, "Ada Lovelace"))
+	founder = newDesktop("Founder", initSite(t, siteCode, "Ada Lovelace"))
 	founder.start(t)
 	laptop = (&cluster{nodes: []*device{founder}}).join(t, "Laptop", "Blaise Pascal")
-	laptop.numbered(t, "In the copy")
-	awaitSame(t, founder, laptop)
+	laptop.createNumbered(t, "In the copy")
+	awaitConverged(t, founder, laptop)
 	return founder, laptop
 }
 
 func TestARestoredNodeRecoversLaterCommitsWithTheirNumbers(t *testing.T) {
 	t.Parallel()
-	founder, laptop := founderAndLaptop(t)
-	copied := founder.copyOf(t)
-	founder.restoreFrom(t, copied) // nothing is later than the copy yet: the folder has merely moved
+	founder, laptop := startFounderAndLaptop(t)
+	copied := founder.copyFolder(t)
+	founder.restoreFrom(t, copied) // Nothing is newer than the copy yet, so the folder has merely moved.
 	founder.start(t)
 	numbers := map[string]string{}
-	founder.tickets(t, numbers, "From the founder")
+	founder.createNumberedTickets(t, numbers, "From the founder")
 	late := (&cluster{nodes: []*device{founder}}).join(t, "Late", "Carl Gauss")
 	late.pause(t)
 	offline := late.create(t, map[string]any{"title": "Written first, numbered last"}).ID
-	laptop.tickets(t, numbers, "From the laptop", "Another one")
+	laptop.createNumberedTickets(t, numbers, "From the laptop", "Another one")
 	late.resume(t)
 	numbers[offline] = late.awaitNumber(t, offline)
-	awaitSame(t, founder, laptop, late)
+	awaitConverged(t, founder, laptop, late)
 	if notices := get[api.SyncStatus](t, founder, "/sync").Notices; len(notices) > 0 {
 		t.Errorf("a moved folder says %v", notices)
 	}
@@ -94,8 +94,8 @@ func TestARestoredNodeRecoversLaterCommitsWithTheirNumbers(t *testing.T) {
 	if number := founder.awaitNumber(t, waiting); !strings.HasSuffix(number, "06") {
 		t.Errorf("the sixth ticket is %s", number)
 	}
-	awaitSame(t, founder, laptop, late)
-	founder.keepsNumbers(t, numbers)
+	awaitConverged(t, founder, laptop, late)
+	founder.checkNumbersKept(t, numbers)
 	if recoveries := get[api.Care](t, founder, "/sync/care").Recoveries; len(recoveries) > 0 {
 		t.Errorf("a new generation was begun: %v", recoveries)
 	}
@@ -106,31 +106,31 @@ func TestARestoredNodeRecoversLaterCommitsWithTheirNumbers(t *testing.T) {
 
 func TestARestoredNodeThatIssuedNumbersAgainMergesBothHistories(t *testing.T) {
 	t.Parallel()
-	founder, laptop := founderAndLaptop(t)
-	copied := founder.copyOf(t)
+	founder, laptop := startFounderAndLaptop(t)
+	copied := founder.copyFolder(t)
 	lost := map[string]string{}
 	// The second round restores a copy that is older than the generation which the first round began.
 	for round, titles := range [][]string{{"New"}, {"New", "Newer", "Newest"}} {
-		laptop.tickets(t, lost, "Lost", "Lost too")
-		awaitSame(t, founder, laptop)
+		laptop.createNumberedTickets(t, lost, "Lost", "Lost too")
+		awaitConverged(t, founder, laptop)
 		laptop.pause(t)
 		founder.restoreFrom(t, copied)
 		founder.start(t)
 		issued := map[string]string{}
-		founder.tickets(t, issued, titles...)
+		founder.createNumberedTickets(t, issued, titles...)
 		laptop.resume(t)
-		awaitSame(t, founder, laptop)
+		awaitConverged(t, founder, laptop)
 		if round == 0 {
 			founder.awaitNotice(t, "restored_recovered")
 		}
-		founder.keepsNumbers(t, issued)
+		founder.checkNumbersKept(t, issued)
 		for id := range lost {
 			founder.awaitNumber(t, id)
 		}
-		denseNumbers(t, founder, siteCode)
+		checkDenseNumbers(t, founder, siteCode)
 		for _, d := range []*device{founder, laptop} {
 			d.awaitNotice(t, "records_renumbered")
-			if said := succeed(t, "status", "--data", d.folder); !strings.Contains(said, "were renumbered after a recovery") {
+			if said := mustRun(t, "status", "--data", d.folder); !strings.Contains(said, "were renumbered after a recovery") {
 				t.Errorf("the status of %s is: %s", d.name, said)
 			}
 		}
@@ -140,25 +140,25 @@ func TestARestoredNodeThatIssuedNumbersAgainMergesBothHistories(t *testing.T) {
 // The restored node hears of a node that joined after the copy was made, so it must not begin a generation of its own.
 func TestARestoredNodeStaysStoppedUntilTheWitnessIsRevoked(t *testing.T) {
 	t.Parallel()
-	founder, laptop := founderAndLaptop(t)
+	founder, laptop := startFounderAndLaptop(t)
 	founder.running.stop(t)
 	founder.args = []string{"node", "--listen", "127.0.0.1:0"}
 	founder.start(t)
-	copied := founder.copyOf(t)
-	laptop.numbered(t, "Lost")
+	copied := founder.copyFolder(t)
+	laptop.createNumbered(t, "Lost")
 	second := &device{name: "Second", folder: t.TempDir(), args: []string{"node", "--listen", freeAddress(t), "--join", founder.invite(t, "node")}}
 	second.start(t)
-	await(t, "the laptop knows the second node", agreeTime, func() bool {
+	await(t, "the laptop knows the second node", syncTimeout, func() bool {
 		laptop.pause(t)
 		laptop.resume(t)
-		laptop.numbered(t, "Lost as well")
+		laptop.createNumbered(t, "Lost as well")
 		return len(get[api.SyncStatus](t, laptop, "/sync").Peers) == 2
 	})
 	laptop.pause(t)
 	second.running.stop(t)
 	founder.restoreFrom(t, copied)
 	founder.start(t)
-	founder.numbered(t, "Under a number that is taken")
+	founder.createNumbered(t, "Under a number that is taken")
 	laptop.resume(t)
 	founder.awaitNotice(t, "restored_stopped")
 	witness := get[api.SyncStatus](t, laptop, "/sync").Device.ID
@@ -168,14 +168,14 @@ func TestARestoredNodeStaysStoppedUntilTheWitnessIsRevoked(t *testing.T) {
 	founder.start(t)
 	held := founder.create(t, map[string]any{"title": "Waits for a number"}).ID
 	founder.awaitNotice(t, "restored_stopped")
-	said := succeed(t, "status", "--data", founder.folder)
+	said := mustRun(t, "status", "--data", founder.folder)
 	if !strings.Contains(said, "stopped issuing ticket numbers") || !strings.Contains(said, "Desktop Laptop") || strings.Contains(said, "Up to date") {
 		t.Errorf("the status is: %s", said)
 	}
 	if number := founder.ticket(t, held).Number; number != nil {
 		t.Errorf("the stopped node issued %s", *number)
 	}
-	succeed(t, "devices", "--data", founder.folder, "--shut-out", witness, "--as", "left", "--why", "Not ours")
+	mustRun(t, "devices", "--data", founder.folder, "--shut-out", witness, "--as", "left", "--why", "Not ours")
 	founder.awaitNumber(t, held)
 }
 
@@ -184,15 +184,15 @@ func TestThreeRestoredNodesRecoverLaterCommits(t *testing.T) {
 	c := startNodes(t, "")
 	laptop := c.join(t, "Laptop", "Ada Lovelace")
 	everyone := append(slices.Clone(c.nodes), laptop)
-	laptop.numbered(t, "In the copies")
-	awaitSame(t, everyone...)
+	laptop.createNumbered(t, "In the copies")
+	awaitConverged(t, everyone...)
 	var copies []string
 	for _, node := range c.nodes {
-		copies = append(copies, node.copyOf(t))
+		copies = append(copies, node.copyFolder(t))
 	}
 	numbers := map[string]string{}
-	laptop.tickets(t, numbers, "Lost", "Lost too")
-	awaitSame(t, everyone...)
+	laptop.createNumberedTickets(t, numbers, "Lost", "Lost too")
+	awaitConverged(t, everyone...)
 	for i, node := range c.nodes {
 		var status api.SyncStatus
 		if node.call(t, http.MethodGet, "/sync", nil, &status); len(status.Notices) > 0 {
@@ -203,20 +203,20 @@ func TestThreeRestoredNodesRecoverLaterCommits(t *testing.T) {
 	for _, node := range c.nodes {
 		node.start(t)
 	}
-	awaitSame(t, everyone...)
-	c.nodes[0].keepsNumbers(t, numbers)
-	laptop.numbered(t, "Afterwards")
-	denseNumbers(t, laptop, siteCode)
+	awaitConverged(t, everyone...)
+	c.nodes[0].checkNumbersKept(t, numbers)
+	laptop.createNumbered(t, "Afterwards")
+	checkDenseNumbers(t, laptop, siteCode)
 
 	// The second restore issues a number again before the laptop returns, which several nodes cannot repair by themselves.
 	other := c.join(t, "Other", "Blaise Pascal")
 	everyone = append(everyone, other)
-	awaitSame(t, everyone...)
+	awaitConverged(t, everyone...)
 	for i, node := range c.nodes {
-		copies[i] = node.copyOf(t)
+		copies[i] = node.copyFolder(t)
 	}
 	other.pause(t)
-	lost := laptop.numbered(t, "Lost again")
+	lost := laptop.createNumbered(t, "Lost again")
 	laptop.pause(t)
 	for i, node := range c.nodes {
 		node.restoreFrom(t, copies[i])
@@ -225,21 +225,21 @@ func TestThreeRestoredNodesRecoverLaterCommits(t *testing.T) {
 		node.start(t)
 	}
 	other.resume(t)
-	if number := other.numbered(t, "Under the same number"); number != lost {
+	if number := other.createNumbered(t, "Under the same number"); number != lost {
 		t.Fatalf("the restored nodes issued %s, not %s", number, lost)
 	}
 	laptop.resume(t)
 	for _, d := range everyone {
 		d.awaitNotice(t, "restored_stopped")
-		said := succeed(t, "status", "--data", d.folder)
+		said := mustRun(t, "status", "--data", d.folder)
 		if !strings.Contains(said, "runbook restored-node") || strings.Contains(said, "nodes-apart") || strings.Contains(said, "Up to date") {
 			t.Errorf("the status of %s is: %s", d.name, said)
 		}
 	}
 	witness := get[api.SyncStatus](t, laptop, "/sync").Device.ID
 	leader, _ := c.leader(t)
-	succeed(t, "devices", "--data", leader.folder, "--shut-out", witness, "--as", "left", "--why", "Not ours")
+	mustRun(t, "devices", "--data", leader.folder, "--shut-out", witness, "--as", "left", "--why", "Not ours")
 	for _, d := range append(slices.Clone(c.nodes), other) {
-		await(t, "the warning ends on "+d.name, agreeTime, func() bool { return get[api.SyncStatus](t, d, "/sync").State == "up_to_date" })
+		await(t, "the warning ends on "+d.name, syncTimeout, func() bool { return get[api.SyncStatus](t, d, "/sync").State == "up_to_date" })
 	}
 }

@@ -10,22 +10,22 @@ import (
 
 func TestAParkedEditListsItsCurrentAndProposedValues(t *testing.T) {
 	t.Parallel()
-	founder := desktopOn("Founder", foundSite(t, "LYO", "Ada Lovelace", "--starter"))
+	founder := newDesktop("Founder", initSite(t, "LYO", "Ada Lovelace", "--starter"))
 	founder.start(t)
 	c := &cluster{nodes: []*device{founder}}
 	leaver := c.join(t, "Leaver", "Carl Gauss")
 	id := founder.create(t, map[string]any{"title": "Printer jams"}).ID
-	succeed(t, "change", "--data", founder.folder, "Carl Gauss", "roles=administrator") // adds the role
-	awaitSame(t, founder, leaver)
+	mustRun(t, "change", "--data", founder.folder, "Carl Gauss", "roles=administrator") // adds the role
+	awaitConverged(t, founder, leaver)
 
 	leaver.running.kill(t)
-	succeed(t, "change", "--data", founder.folder, "Carl Gauss", "active=no")
+	mustRun(t, "change", "--data", founder.folder, "Carl Gauss", "active=no")
 	founder.running.kill(t)
-	succeed(t, "change", "--data", leaver.folder, "--wait", "0s", "Carl Gauss", "active=yes", "roles-=technician")
-	succeed(t, "change", "--data", leaver.folder, "--wait", "0s", id, "assignee=me")
+	mustRun(t, "change", "--data", leaver.folder, "--wait", "0s", "Carl Gauss", "active=yes", "roles-=technician")
+	mustRun(t, "change", "--data", leaver.folder, "--wait", "0s", id, "assignee=me")
 	founder.start(t)
 	leaver.start(t)
-	await(t, "his edits are in review", agreeTime, func() bool { return len(founder.setAside(t)) == 2 })
+	await(t, "his edits are in review", syncTimeout, func() bool { return len(founder.parkedCodes(t)) == 2 })
 
 	var listed []string
 	for _, parked := range get[api.Review](t, founder, "/conflicts").Parked {

@@ -10,21 +10,22 @@ import (
 	"testing"
 )
 
-// runbook follows a page of build/docs/runbooks command by command. What the page calls $NAME is in vars; HF1-… is the invite that was made last.
+// runbook executes a page of build/docs/runbooks command by command. The page's $NAME variables come from vars, and HF1-… stands for
+// the latest invite.
 type runbook struct {
 	page    string
 	vars    map[string]string
-	devices map[string]*device // those that the page starts, by the name of the variable of their folder
-	said    map[string]string  // what the commands printed, by their first words
+	devices map[string]*device // those that the page starts, by their folder's variable name
+	outputs map[string]string  // each command's output, by its first words
 	invite  string
 }
 
 var (
-	variable = regexp.MustCompile(`\$[A-Z0-9]+`)
-	spoken   = regexp.MustCompile(`"[^"]*"|\S+`) // a word as a shell takes it
+	variable  = regexp.MustCompile(`\$[A-Z0-9]+`)
+	shellWord = regexp.MustCompile(`"[^"]*"|\S+`) // one word as a shell splits it
 )
 
-// commands gives the lines of a page's code blocks.
+// commands returns the lines of the page's code blocks.
 func (r *runbook) commands(t *testing.T) []string {
 	t.Helper()
 	var all []string
@@ -48,7 +49,7 @@ func (r *runbook) commands(t *testing.T) []string {
 // follow runs all commands of the page.
 func (r *runbook) follow(t *testing.T) {
 	t.Helper()
-	r.devices, r.said = map[string]*device{}, map[string]string{}
+	r.devices, r.outputs = map[string]*device{}, map[string]string{}
 	for _, line := range r.commands(t) {
 		r.run(t, line)
 	}
@@ -58,8 +59,8 @@ func (r *runbook) run(t *testing.T, line string) {
 	t.Helper()
 	words := r.words(t, line)
 	if words[0] != "node" && words[0] != "serve" {
-		said := succeed(t, words...)
-		if r.said[words[0]] = said; words[0] == "invite" {
+		said := mustRun(t, words...)
+		if r.outputs[words[0]] = said; words[0] == "invite" {
 			r.invite, _, _ = strings.Cut(said, "\n")
 		}
 		return
@@ -71,7 +72,7 @@ func (r *runbook) run(t *testing.T, line string) {
 	d := &device{name: name[1], folder: r.vars[name[1]]}
 	for i := 0; i < len(words); i++ {
 		if words[i] == "--data" {
-			i++ // device.start names the folder
+			i++ // device.start supplies the folder.
 			continue
 		}
 		d.args = append(d.args, words[i])
@@ -80,7 +81,7 @@ func (r *runbook) run(t *testing.T, line string) {
 	r.devices[d.name] = d
 }
 
-// words splits a command as a shell does, and leaves the program's name out.
+// words splits a command as a shell does, without the program's name.
 func (r *runbook) words(t *testing.T, line string) []string {
 	t.Helper()
 	rest, found := strings.CutPrefix(line, "holdfast ")
@@ -88,7 +89,7 @@ func (r *runbook) words(t *testing.T, line string) []string {
 		t.Fatalf("%s: the test cannot follow %q", r.page, line)
 	}
 	var words []string
-	for _, word := range spoken.FindAllString(rest, -1) {
+	for _, word := range shellWord.FindAllString(rest, -1) {
 		word = strings.ReplaceAll(strings.Trim(word, `"`), "HF1-…", r.invite)
 		words = append(words, variable.ReplaceAllStringFunc(word, func(name string) string {
 			value, known := r.vars[name[1:]]
@@ -101,7 +102,7 @@ func (r *runbook) words(t *testing.T, line string) []string {
 	return words
 }
 
-// TestRunbooksNameCommandsThatExist holds every page to the command line: each of its commands is one, with flags that it has.
+// TestRunbooksNameCommandsThatExist checks that every command and flag in the runbooks exists.
 func TestRunbooksNameCommandsThatExist(t *testing.T) {
 	t.Parallel()
 	pages, err := os.ReadDir(filepath.Join(moduleRoot, "build", "docs", "runbooks"))
@@ -113,7 +114,7 @@ func TestRunbooksNameCommandsThatExist(t *testing.T) {
 		for _, line := range r.commands(t) {
 			rest, _ := strings.CutPrefix(line, "holdfast ")
 			name, _, _ := strings.Cut(rest, " ")
-			help := succeed(t, name, "--help")
+			help := mustRun(t, name, "--help")
 			for _, word := range strings.Fields(rest)[1:] {
 				if strings.HasPrefix(word, "--") && !strings.Contains(help, word+" ") {
 					t.Errorf("%s: %q: there is no flag %s", page.Name(), line, word)

@@ -20,28 +20,28 @@ var (
 
 // The devices of a storm, and how long its faults last.
 const (
-	stormDesktops = 4
-	faultsAtOnce  = 2
-	faultMax      = 3 * time.Second
-	afterStorm    = 3 * time.Minute // until all hold the same again, at most
+	stormDesktops   = 4
+	faultsAtOnce    = 2
+	faultMax        = 3 * time.Second
+	convergeTimeout = 3 * time.Minute // for all devices to converge afterwards
 )
 
-// TestStorm lets three nodes and four desktops work while their processes are killed and stopped and the wires between them cut and slowed. Nothing
-// that was acknowledged may be missing afterwards, all hold the same, and the order in which claims and numbers were given out and configuration was
-// published must be one that a single, never failing desk could have produced. go test ./app/scenario -run TestStorm -storm 10m -timeout 20m makes it longer.
-func TestStorm(t *testing.T) { storming(t, &loopback{wires: map[*sheltered]*wire{}}) }
+// TestStorm is a chaos test. Three nodes and four desktops work while their processes are killed and suspended and their links are cut
+// and slowed. Afterwards no acknowledged edit may be missing, all devices must converge, and claims, numbers and configuration
+// publications must be linearizable. For a longer run, use: go test ./app/scenario -run TestStorm -storm 10m -timeout 20m.
+func TestStorm(t *testing.T) { runStorm(t, &loopback{proxies: map[*stormDevice]*faultProxy{}}) }
 
-// ground is what the devices of a storm stand on, and what can go wrong with the network there.
-type ground interface {
-	// shelter makes a device, which listens where the others reach it; it is not started.
-	shelter(t *testing.T, name string, node bool) *sheltered
-	// faults are those of the network at one device; what they begin they can end.
-	faults(t *testing.T, d *sheltered, random *rand.Rand) []fault
-	// wide are those that befall many devices at once.
-	wide(t *testing.T) []fault
+// stormNetwork is the network on which a storm's devices run, and the faults that it can have.
+type stormNetwork interface {
+	// addDevice creates a device that listens where the others can reach it, without starting it.
+	addDevice(t *testing.T, name string, node bool) *stormDevice
+	// faults returns the network faults that affect one device.
+	faults(t *testing.T, d *stormDevice, random *rand.Rand) []fault
+	// globalFaults returns the faults that affect many devices at once.
+	globalFaults(t *testing.T) []fault
 }
 
-func storming(t *testing.T, on ground) {
+func runStorm(t *testing.T, on stormNetwork) {
 	seed := *stormSeed
 	if seed == 0 {
 		seed = rand.Uint64()
@@ -57,42 +57,42 @@ func storming(t *testing.T, on ground) {
 		s.workers = append(s.workers, w)
 		people.Go(func() { w.work(end) })
 	}
-	s.blow(end)
+	s.injectFaults(end)
 	people.Wait()
 	s.check(t)
 }
 
-// storm is the cluster, and what happens to it.
+// storm is the cluster of a chaos test and the faults injected into it.
 type storm struct {
-	ground
-	targets         []*target
-	nodes, desktops []*sheltered
+	stormNetwork
+	targets         []*faultTarget
+	nodes, desktops []*stormDevice
 	workers         []*worker
-	random          *rand.Rand // of the faults
-	tickets         tickets
-	faults          map[string]int // how many there were of each kind
-	begin           string         // the configuration before the storm
+	random          *rand.Rand // chooses the faults
+	tickets         ticketList
+	faults          map[string]int // how many of each kind were injected
+	initialConfig   string         // the configuration commit before the storm
 }
 
-// sheltered is a device that is restarted while others use it.
-type sheltered struct {
+// stormDevice is a device that is restarted while others use it.
+type stormDevice struct {
 	*device
-	mu sync.RWMutex // held by whoever restarts it, and for reading by whoever calls it
-	me string       // the id of its person
+	mu       sync.RWMutex // held for writing during a restart, and for reading during a call
+	personID string       // its user's ID
 }
 
-func (d *sheltered) ask(method, path string, in, out any) error {
+func (d *stormDevice) tryBetweenRestarts(method, path string, in, out any) error {
 	d.mu.RLock()
 	defer d.mu.RUnlock()
 	return d.try(method, path, in, out)
 }
 
-func startStorm(t *testing.T, on ground, random *rand.Rand) *storm {
+func startStorm(t *testing.T, on stormNetwork, random *rand.Rand) *storm {
 	t.Helper()
-	s := &storm{ground: on, random: random, faults: map[string]int{}}
+	s := &storm{stormNetwork: on, random: random, faults: map[string]int{}}
 	c := &cluster{}
 	for i := range 3 {
-		node := s.shelter(t, fmt.Sprintf("N%d", i+1), true)
+		node := s.addDevice(t, fmt.Sprintf("N%d", i+1), true)
 		if i == 0 {
 			node.args = append(node.args, "--bootstrap", "--cluster", "Works", "--site", siteCode)
 		} else {
@@ -101,111 +101,111 @@ func startStorm(t *testing.T, on ground, random *rand.Rand) *storm {
 		node.start(t)
 		s.nodes, c.nodes = append(s.nodes, node), append(c.nodes, node.device)
 	}
-	c.giveVotes(t)
+	c.promoteAllNodes(t)
 	for i := range stormDesktops {
-		d := s.shelter(t, fmt.Sprintf("D%d", i+1), false)
+		d := s.addDevice(t, fmt.Sprintf("D%d", i+1), false)
 		d.run(t, "join", "--data", d.folder, c.nodes[0].invite(t, "desktop"), "--person", "Person "+d.name, "--device", d.name)
 		d.start(t)
-		d.me = d.person
+		d.personID = d.person
 		s.desktops = append(s.desktops, d)
 	}
 	s.tickets.add(s.desktops[0].create(t, map[string]any{"title": "The first one"}).ID)
-	s.letPublish(t)
-	awaitSame(t, s.everyone()...)
-	s.begin = get[api.ConfigStatus](t, s.nodes[0].device, "/config").Commit
-	for _, d := range s.all() {
-		s.targets = append(s.targets, &target{faults: func() []fault { return append(s.ofProcess(t, d), on.faults(t, d, random)...) }})
+	s.preparePublishing(t)
+	awaitConverged(t, s.allDevices()...)
+	s.initialConfig = get[api.ConfigStatus](t, s.nodes[0].device, "/config").Commit
+	for _, d := range s.stormDevices() {
+		s.targets = append(s.targets, &faultTarget{faults: func() []fault { return append(s.processFaults(t, d), on.faults(t, d, random)...) }})
 	}
-	if len(on.wide(t)) > 0 {
-		s.targets = append(s.targets, &target{faults: func() []fault { return on.wide(t) }})
+	if len(on.globalFaults(t)) > 0 {
+		s.targets = append(s.targets, &faultTarget{faults: func() []fault { return on.globalFaults(t) }})
 	}
 	return s
 }
 
-func (s *storm) everyone() []*device {
+func (s *storm) allDevices() []*device {
 	var all []*device
-	for _, d := range s.all() {
+	for _, d := range s.stormDevices() {
 		all = append(all, d.device)
 	}
 	return all
 }
 
-func (s *storm) all() []*sheltered { return slices.Concat(s.nodes, s.desktops) }
+func (s *storm) stormDevices() []*stormDevice { return slices.Concat(s.nodes, s.desktops) }
 
-// fault is something that goes wrong for a while.
+// fault is a temporary failure, with the functions that begin and end it.
 type fault struct {
 	name       string
 	begin, end func()
 }
 
-// target is what faults befall, one at a time.
-type target struct {
+// faultTarget is something that suffers one fault at a time.
+type faultTarget struct {
 	faults func() []fault
-	struck *fault // under way
+	active *fault // nil if none
 }
 
-// blow lets faults begin and end until the storm is over, at most so many at once.
-func (s *storm) blow(end time.Time) {
-	var struck []*target
-	calm := func() {
-		struck[0].struck.end()
-		struck[0].struck = nil
+// injectFaults begins and ends faults until the storm is over, at most faultsAtOnce at a time.
+func (s *storm) injectFaults(end time.Time) {
+	var struck []*faultTarget
+	endOldest := func() {
+		struck[0].active.end()
+		struck[0].active = nil
 		struck = struck[1:]
 	}
 	for time.Now().Before(end) {
 		if len(struck) == faultsAtOnce || len(struck) > 0 && s.random.IntN(2) == 0 {
-			calm()
+			endOldest()
 		} else {
-			struck = append(struck, s.strike())
+			struck = append(struck, s.beginRandomFault())
 		}
 		<-time.After(time.Duration(s.random.Int64N(int64(faultMax / faultsAtOnce))))
 	}
 	for len(struck) > 0 {
-		calm()
+		endOldest()
 	}
 }
 
-// strike begins a fault where there is none.
-func (s *storm) strike() *target {
-	free := slices.DeleteFunc(slices.Clone(s.targets), func(at *target) bool { return at.struck != nil })
+// beginRandomFault begins a fault on a target that has none.
+func (s *storm) beginRandomFault() *faultTarget {
+	free := slices.DeleteFunc(slices.Clone(s.targets), func(at *faultTarget) bool { return at.active != nil })
 	at := free[s.random.IntN(len(free))]
 	kinds := at.faults()
-	at.struck = &kinds[s.random.IntN(len(kinds))]
-	s.faults[at.struck.name]++
-	at.struck.begin()
+	at.active = &kinds[s.random.IntN(len(kinds))]
+	s.faults[at.active.name]++
+	at.active.begin()
 	return at
 }
 
-// ofProcess gives what can befall the process of a device.
-func (s *storm) ofProcess(t *testing.T, d *sheltered) []fault {
+// processFaults returns the faults that can affect a device's process.
+func (s *storm) processFaults(t *testing.T, d *stormDevice) []fault {
 	return []fault{
-		// Whoever calls it at that moment gets no answer; then nobody calls it until it is back.
+		// Calls in progress get no response, and new ones wait until it has restarted.
 		{"killed", func() { d.running.kill(t); d.mu.Lock() }, func() { d.start(t); d.mu.Unlock() }},
-		{"stopped", func() { s.stop(t, d, true) }, func() { s.stop(t, d, false) }},
+		{"stopped", func() { s.setSuspended(t, d, true) }, func() { s.setSuspended(t, d, false) }},
 	}
 }
 
-// stop lets a process stand still, as a laptop that sleeps, or go on.
-func (s *storm) stop(t *testing.T, d *sheltered, still bool) {
-	if err := standStill(d.running.command.Process, still); err != nil && !errors.Is(err, errors.ErrUnsupported) {
+// setSuspended suspends a device's process, like a sleeping laptop, or resumes it.
+func (s *storm) setSuspended(t *testing.T, d *stormDevice, suspended bool) {
+	if err := setSuspended(d.running.command.Process, suspended); err != nil && !errors.Is(err, errors.ErrUnsupported) {
 		t.Errorf("%s could not be stopped or go on: %v", d.name, err)
 	}
 }
 
-// tickets are those that a storm has made so far.
-type tickets struct {
+// ticketList holds the IDs of the tickets that a storm has created so far.
+type ticketList struct {
 	mu  sync.Mutex
 	ids []string
 }
 
-func (l *tickets) add(id string) {
+func (l *ticketList) add(id string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.ids = append(l.ids, id)
 }
 
-// any gives one of the newest tickets, so that several people meet on it.
-func (l *tickets) any(random *rand.Rand) string {
+// pickRecent returns one of the newest tickets, so that several users edit the same one.
+func (l *ticketList) pickRecent(random *rand.Rand) string {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	newest := l.ids[max(0, len(l.ids)-6):]

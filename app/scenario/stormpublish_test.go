@@ -20,133 +20,133 @@ import (
 	"holdfast/backend/engine/config"
 )
 
-// publisher is what a person remembers of the configuration that they changed.
+// publisher records a user's edits of the configuration.
 type publisher struct {
-	lines  []line
-	swaps  []swap
-	looked []look
+	lines  []configLine
+	swaps  []publication
+	looked []configRead
 }
 
-// line is a line that somebody wrote into a configuration file.
-type line struct {
+// configLine is a line that a user wrote into a configuration file.
+type configLine struct {
 	file, text string
 	saved      bool // the draft was acknowledged
-	dropped    bool // the person gave their draft up after a conflict
+	dropped    bool // the user discarded the draft after a conflict
 }
 
-// swap is a publication: the published branch moves from one version to another.
-type swap struct {
+// publication is an attempt to move the published branch from one version to another.
+type publication struct {
 	call   time.Time
-	answer time.Time // zero: nobody said that it happened
+	answer time.Time // zero if it was never acknowledged
 	to     string    // the new version, when it was acknowledged
 }
 
-// look is a version that a person saw in force.
-type look struct {
+// configRead is a published version that a user saw.
+type configRead struct {
 	call, answer time.Time
 	at           string
 }
 
-// contested is a file in which everybody changes the same line.
-const contested = "runbooks/contested.md"
+// contestedFile is a file in which all users edit the same line.
+const contestedFile = "runbooks/contested.md"
 
 const contestedText = "---\ntitle: Contested\n---\n\nLast looked through: never\n"
 
-// letPublish makes everybody an administrator, and publishes the file that they will quarrel over.
-func (s *storm) letPublish(t *testing.T) {
+// preparePublishing makes every user an administrator and publishes the contested file.
+func (s *storm) preparePublishing(t *testing.T) {
 	t.Helper()
 	first := s.desktops[0]
 	for _, d := range s.desktops[1:] {
-		await(t, "the first administrator knows "+d.name, agreeTime, func() bool { return first.shows(d.me) })
-		first.change(t, d.me, api.ChangeWish{Op: "add", Field: "roles", Value: "administrator"})
+		await(t, "the first administrator knows "+d.name, syncTimeout, func() bool { return first.hasRecord(d.personID) })
+		first.edit(t, d.personID, api.ChangeWish{Op: "add", Field: "roles", Value: "administrator"})
 	}
-	if err := first.ask(http.MethodPut, fileAt(contested), map[string]any{"text": contestedText, "base": ""}, nil); err != nil {
+	if err := first.tryBetweenRestarts(http.MethodPut, configFilePath(contestedFile), map[string]any{"text": contestedText, "base": ""}, nil); err != nil {
 		t.Fatal(err)
 	}
 	var published api.Publication
 	first.call(t, http.MethodPost, "/config/publish", map[string]any{"message": "Something to quarrel over"}, &published)
-	for _, d := range s.everyone() {
-		await(t, d.name+" has the first publication", agreeTime, func() bool {
+	for _, d := range s.allDevices() {
+		await(t, d.name+" has the first publication", syncTimeout, func() bool {
 			return get[api.ConfigStatus](t, d, "/config").Commit == published.Commit
 		})
 	}
 }
 
-func fileAt(path string) string { return "/config/file?path=" + url.QueryEscape(path) }
+func configFilePath(path string) string { return "/config/file?path=" + url.QueryEscape(path) }
 
-// publish writes a line into this person's own runbook, or replaces the one line of the contested file, and publishes the draft.
+// publish adds a line to the user's own runbook or replaces the contested line, and publishes the draft.
 func (w *worker) publish() {
-	l := line{file: fmt.Sprintf("runbooks/by-%d.md", w.number), text: "Step " + uuid.NewString()}
+	l := configLine{file: fmt.Sprintf("runbooks/by-%d.md", w.number), text: "Step " + uuid.NewString()}
 	write := func(before string) string { return before + l.text + "\n" }
 	if w.random.IntN(4) == 0 {
-		l.file = contested
+		l.file = contestedFile
 		write = func(before string) string {
 			head, _, _ := strings.Cut(before, "Last looked through:")
 			return head + "Last looked through: " + l.text + "\n"
 		}
 	}
 	var file api.ConfigFile
-	if w.desktop.ask(http.MethodGet, fileAt(l.file), nil, &file) != nil {
+	if w.desktop.tryBetweenRestarts(http.MethodGet, configFilePath(l.file), nil, &file) != nil {
 		file.Text = fmt.Sprintf("---\ntitle: Of person %d\n---\n\n", w.number)
 	}
-	l.saved = w.desktop.ask(http.MethodPut, fileAt(l.file), map[string]any{"text": write(file.Text), "base": file.Commit}, nil) == nil
+	l.saved = w.desktop.tryBetweenRestarts(http.MethodPut, configFilePath(l.file), map[string]any{"text": write(file.Text), "base": file.Commit}, nil) == nil
 	w.lines = append(w.lines, l)
-	w.offer()
-	w.lookUp()
+	w.publishDraft()
+	w.readPublishedVersion()
 }
 
-// offer publishes the draft. Whoever changed the same line as somebody else gives the draft up.
-func (w *worker) offer() api.Publication {
-	p := swap{call: time.Now()}
+// publishDraft publishes the draft, and discards it if it conflicts with another user's edit.
+func (w *worker) publishDraft() api.Publication {
+	p := publication{call: time.Now()}
 	var said api.Publication
-	err := w.desktop.ask(http.MethodPost, "/config/publish", map[string]any{"message": fmt.Sprintf("By person %d", w.number)}, &said)
+	err := w.desktop.tryBetweenRestarts(http.MethodPost, "/config/publish", map[string]any{"message": fmt.Sprintf("By person %d", w.number)}, &said)
 	switch {
 	case err == nil && (said.State == "published" || said.State == "merged"):
 		p.answer, p.to = time.Now(), said.Commit
 	case err == nil && said.State == "conflict":
 		for i := range w.lines {
-			w.lines[i].dropped = true // of those that are published already, more is known from the file
+			w.lines[i].dropped = true // For lines that are already published, the file says more.
 		}
-		_ = w.desktop.ask(http.MethodPost, "/config/discard", nil, nil) // what fails is found at the next attempt
+		_ = w.desktop.tryBetweenRestarts(http.MethodPost, "/config/discard", nil, nil) // The next attempt reveals any failure.
 	}
 	w.swaps = append(w.swaps, p)
 	return said
 }
 
-func (w *worker) lookUp() {
-	seen := look{call: time.Now()}
+func (w *worker) readPublishedVersion() {
+	seen := configRead{call: time.Now()}
 	var status api.ConfigStatus
-	if w.desktop.ask(http.MethodGet, "/config", nil, &status) == nil {
+	if w.desktop.tryBetweenRestarts(http.MethodGet, "/config", nil, &status) == nil {
 		seen.answer, seen.at = time.Now(), status.Commit
 		w.looked = append(w.looked, seen)
 	}
 }
 
-// publishRest lets everybody publish what is left in their drafts, one after the other, until nothing is.
-func (s *storm) publishRest(t *testing.T) {
+// publishRemainingDrafts lets the users publish in turn until their drafts are empty.
+func (s *storm) publishRemainingDrafts(t *testing.T) {
 	t.Helper()
 	for _, w := range s.workers {
-		await(t, w.desktop.name+" has nothing left to publish", agreeTime, func() bool {
+		await(t, w.desktop.name+" has nothing left to publish", syncTimeout, func() bool {
 			status := get[api.ConfigStatus](t, w.desktop.device, "/config")
-			return status.Draft.Changed == 0 && !status.Draft.Waiting || w.offer().State == "nothing"
+			return status.Draft.Changed == 0 && !status.Draft.Waiting || w.publishDraft().State == "nothing"
 		})
 	}
-	awaitSameWithin(t, afterStorm, s.everyone()...)
+	awaitConvergedWithin(t, convergeTimeout, s.allDevices()...)
 	last := ""
-	await(t, "everybody has the same configuration in force", agreeTime, func() bool {
+	await(t, "everybody has the same configuration in force", syncTimeout, func() bool {
 		in := map[string]bool{}
-		for _, d := range s.everyone() {
+		for _, d := range s.allDevices() {
 			last = get[api.ConfigStatus](t, d, "/config").Commit
 			in[last] = true
 		}
 		return len(in) == 1
 	})
 	for _, w := range s.workers {
-		w.lookUp()
+		w.readPublishedVersion()
 	}
 }
 
-// checkPublished holds the versions of the configuration against what people remember, and gives how many there are.
+// checkPublished compares the configuration's versions with what the users recorded, and returns their number.
 func (s *storm) checkPublished(t *testing.T) int {
 	t.Helper()
 	for _, w := range s.workers {
@@ -157,20 +157,20 @@ func (s *storm) checkPublished(t *testing.T) int {
 	for i, v := range history {
 		position[string(v.Hash)] = i
 	}
-	checkOrder(t, "publications and looks at them", branchModel(s.begin, position), s.publications(t, history, position))
+	checkLinearizable(t, "publications and looks at them", branchModel(s.initialConfig, position), s.publications(t, history, position))
 	return len(history) - 1
 }
 
-// checkLines fails for a line that was acknowledged and that is not in force. One that was replaced in the contested file is in an earlier version.
+// checkLines fails if an acknowledged line is not published. A replaced line of the contested file must be in an earlier version.
 func (w *worker) checkLines(t *testing.T) {
 	t.Helper()
 	inForce := map[string]string{}
 	for _, l := range w.lines {
-		if l.file == contested || !l.saved || l.dropped {
+		if l.file == contestedFile || !l.saved || l.dropped {
 			continue
 		}
 		if _, read := inForce[l.file]; !read {
-			inForce[l.file] = get[api.ConfigFile](t, w.desktop.device, fileAt(l.file)+"&commit=main").Text
+			inForce[l.file] = get[api.ConfigFile](t, w.desktop.device, configFilePath(l.file)+"&commit=main").Text
 		}
 		if n := strings.Count(inForce[l.file], l.text); n != 1 {
 			t.Errorf("%s: the acknowledged line %q stands %d times in %s", w.desktop.name, l.text, n, l.file)
@@ -178,7 +178,7 @@ func (w *worker) checkLines(t *testing.T) {
 	}
 }
 
-// versions gives the published versions as a node has them, from the one before the storm on. It reads a copy, as git would.
+// versions returns a node's published versions, starting with the one before the storm. It reads a copy, as git would.
 func (s *storm) versions(t *testing.T) []config.Version {
 	t.Helper()
 	const name = "configuration.git"
@@ -198,23 +198,23 @@ func (s *storm) versions(t *testing.T) []config.Version {
 			t.Fatalf("a version that was published cannot be read: %v", err)
 		}
 		history = append(history, v)
-		if string(at) == s.begin {
+		if string(at) == s.initialConfig {
 			slices.Reverse(history)
 			return history
 		}
 		if len(v.Parents) == 0 {
-			t.Fatalf("the version before the storm, %s, is no longer behind the one in force", s.begin)
+			t.Fatalf("the version before the storm, %s, is no longer behind the one in force", s.initialConfig)
 		}
-		at = v.Parents[0] // what was published before; the other one is what it was merged with
+		at = v.Parents[0] // The first parent is the previous publication; the second is the merged draft.
 	}
 }
 
-// move and seen are what porcupine reads: the branch moved, or was seen where it is or was.
-type move struct{ from, to string }
-type seen struct{ at string }
+// branchMoved and branchSeen are Porcupine's inputs: the branch moved, or was seen at a current or earlier version.
+type branchMoved struct{ from, to string }
+type branchSeen struct{ at string }
 
-// publications gives what happened to the published branch as porcupine reads it. A publication that nobody was told of happened at some time after its author
-// began to publish something that they got no answer for.
+// publications returns the published branch's history as Porcupine operations. An unacknowledged publication happened at some time
+// after its author began an attempt that got no response.
 func (s *storm) publications(t *testing.T, history []config.Version, position map[string]int) []porcupine.Operation {
 	t.Helper()
 	before := func(to string) string {
@@ -239,11 +239,11 @@ func (s *storm) publications(t *testing.T, history []config.Version, position ma
 			}
 			told[p.to] = true
 			all = append(all, porcupine.Operation{
-				ClientId: w.number, Call: p.call.UnixNano(), Return: p.answer.UnixNano(), Input: move{before(p.to), p.to},
+				ClientId: w.number, Call: p.call.UnixNano(), Return: p.answer.UnixNano(), Input: branchMoved{before(p.to), p.to},
 			})
 		}
 		for _, l := range w.looked {
-			all = append(all, porcupine.Operation{ClientId: w.number, Call: l.call.UnixNano(), Return: l.answer.UnixNano(), Input: seen{l.at}})
+			all = append(all, porcupine.Operation{ClientId: w.number, Call: l.call.UnixNano(), Return: l.answer.UnixNano(), Input: branchSeen{l.at}})
 		}
 	}
 	for _, v := range history[1:] {
@@ -252,22 +252,22 @@ func (s *storm) publications(t *testing.T, history []config.Version, position ma
 			if !asked {
 				t.Errorf("nobody asked for the version %s by %s", to, v.Author)
 			}
-			all = append(all, porcupine.Operation{ClientId: len(s.workers), Call: call, Return: math.MaxInt64, Input: move{before(to), to}})
+			all = append(all, porcupine.Operation{ClientId: len(s.workers), Call: call, Return: math.MaxInt64, Input: branchMoved{before(to), to}})
 		}
 	}
 	return all
 }
 
-// branchModel is one branch that moves by compare-and-swap. Whoever looks at it on their own device may be shown where it was, never where it will be.
+// branchModel models a branch that moves by compare-and-swap. A local read may return an earlier version but never a future one.
 func branchModel(begin string, position map[string]int) porcupine.Model {
 	return porcupine.Model{
 		Init: func() any { return begin },
 		Step: func(state, input, _ any) (bool, any) {
 			at := state.(string)
 			switch in := input.(type) {
-			case move:
+			case branchMoved:
 				return in.from == at, in.to
-			case seen:
+			case branchSeen:
 				i, published := position[in.at]
 				return published && i <= position[at], at
 			}

@@ -15,26 +15,26 @@ import (
 	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 )
 
-// worker is a person at a desktop in the storm, and what they remember of what they did.
+// worker is a user at a desktop in the storm, with a record of their actions.
 type worker struct {
 	storm   *storm
-	desktop *sheltered
+	desktop *stormDevice
 	number  int
 	random  *rand.Rand
 
-	made   []deed
-	claims []deed
+	made   []operation
+	claims []operation
 	notes  map[string]note // by text
 	publisher
 }
 
-// deed is something that the group decides on: who called when, and what the answer was.
-type deed struct {
+// operation is a request that the Raft cluster decides, with its times and result.
+type operation struct {
 	ticket string
 	call   time.Time
-	answer time.Time // zero: the outcome was not seen before the storm was over
-	saved  bool      // it was acknowledged; otherwise nobody knows
-	got    string    // the number, or whom the ticket belongs to
+	answer time.Time // zero if the outcome was not seen before the storm ended
+	saved  bool      // it was acknowledged; otherwise its fate is unknown
+	result string    // the ticket's number or assignee
 }
 
 type note struct {
@@ -42,52 +42,52 @@ type note struct {
 	saved  bool
 }
 
-// patience is how long a person looks at a ticket for the outcome before they do something else.
-const patience = 2 * time.Second
+// outcomeTimeout is how long a user waits for an outcome before doing something else.
+const outcomeTimeout = 2 * time.Second
 
 func (w *worker) work(end time.Time) {
 	w.notes = map[string]note{}
 	for time.Now().Before(end) {
 		switch w.random.IntN(8) {
 		case 0, 1:
-			w.make()
+			w.createTicket()
 		case 2, 3:
 			w.claim()
 		case 4:
 			w.publish()
 		default:
-			w.say()
+			w.addNote()
 		}
 	}
 }
 
-func (w *worker) make() {
+func (w *worker) createTicket() {
 	id := uuid.Must(uuid.NewV7()).String()
-	fields := map[string]any{"title": fmt.Sprintf("Made by person %d, %s", w.number, id), "caller": w.desktop.me, "channel": "phone"}
-	d := deed{ticket: id, call: time.Now()}
-	d.saved = w.desktop.ask(http.MethodPost, "/records/incident", map[string]any{"id": id, "fields": fields}, nil) == nil
+	fields := map[string]any{"title": fmt.Sprintf("Made by person %d, %s", w.number, id), "caller": w.desktop.personID, "channel": "phone"}
+	d := operation{ticket: id, call: time.Now()}
+	d.saved = w.desktop.tryBetweenRestarts(http.MethodPost, "/records/incident", map[string]any{"id": id, "fields": fields}, nil) == nil
 	if d.saved {
 		w.storm.tickets.add(id)
-		w.watch(&d, numberIn)
+		w.awaitOutcome(&d, numberIn)
 	}
 	w.made = append(w.made, d)
 }
 
 func (w *worker) claim() {
-	id := w.storm.tickets.any(w.random)
-	if slices.ContainsFunc(w.claims, func(d deed) bool { return d.ticket == id }) {
+	id := w.storm.tickets.pickRecent(w.random)
+	if slices.ContainsFunc(w.claims, func(d operation) bool { return d.ticket == id }) {
 		return
 	}
-	d := deed{ticket: id, call: time.Now()}
-	d.saved = w.desktop.ask(http.MethodPost, "/tickets/"+id+"/take", map[string]any{"expectedAssignee": nil}, nil) == nil
+	d := operation{ticket: id, call: time.Now()}
+	d.saved = w.desktop.tryBetweenRestarts(http.MethodPost, "/tickets/"+id+"/take", map[string]any{"expectedAssignee": nil}, nil) == nil
 	if d.saved {
-		w.watch(&d, assigneeIn)
+		w.awaitOutcome(&d, committedAssignee)
 	}
 	w.claims = append(w.claims, d)
 }
 
-// assigneeIn gives whom a ticket was agreed to belong to, "" while that is open.
-func assigneeIn(view *ticketapi.TicketView) string {
+// committedAssignee returns a ticket's committed assignee, or "" while that is undecided.
+func committedAssignee(view *ticketapi.TicketView) string {
 	if view.Pending > 0 {
 		return ""
 	}
@@ -99,55 +99,55 @@ func assigneeIn(view *ticketapi.TicketView) string {
 	return ""
 }
 
-// watch looks at the ticket until what was asked for is agreed or the person loses patience.
-func (w *worker) watch(d *deed, read func(*ticketapi.TicketView) string) {
+// awaitOutcome polls the ticket until the operation is committed or outcomeTimeout has passed.
+func (w *worker) awaitOutcome(d *operation, read func(*ticketapi.TicketView) string) {
 	ticker := time.NewTicker(20 * time.Millisecond)
 	defer ticker.Stop()
-	for until := time.Now().Add(patience); time.Now().Before(until); <-ticker.C {
+	for until := time.Now().Add(outcomeTimeout); time.Now().Before(until); <-ticker.C {
 		var view ticketapi.TicketView
-		if w.desktop.ask(http.MethodGet, "/tickets/"+d.ticket, nil, &view) != nil {
+		if w.desktop.tryBetweenRestarts(http.MethodGet, "/tickets/"+d.ticket, nil, &view) != nil {
 			continue
 		}
 		if got := read(&view); got != "" {
-			d.got, d.answer = got, time.Now()
+			d.result, d.answer = got, time.Now()
 			return
 		}
 	}
 }
 
-func (w *worker) say() {
-	id := w.storm.tickets.any(w.random)
+func (w *worker) addNote() {
+	id := w.storm.tickets.pickRecent(w.random)
 	text := fmt.Sprintf("Person %d says %s", w.number, uuid.NewString())
-	saved := w.desktop.ask(http.MethodPost, "/tickets/"+id+"/note", map[string]any{"text": text}, nil) == nil
+	saved := w.desktop.tryBetweenRestarts(http.MethodPost, "/tickets/"+id+"/note", map[string]any{"text": text}, nil) == nil
 	w.notes[text] = note{id, saved}
 }
 
-// check waits until the storm is over for everybody, and holds what is there against what people remember.
+// check waits for all devices to converge and compares their data with what the users recorded.
 func (s *storm) check(t *testing.T) {
 	over := time.Now()
-	awaitSameWithin(t, afterStorm, s.everyone()...)
+	awaitConvergedWithin(t, convergeTimeout, s.allDevices()...)
 	t.Logf("all hold the same %v after the storm", time.Since(over))
-	s.publishRest(t)
+	s.publishRemainingDrafts(t)
 	views := map[string]ticketapi.TicketView{}
 	all := s.nodes[0]
 	for _, row := range all.list(t, "/tickets?view=all&kind=incident") {
 		views[row.ID] = all.ticket(t, row.ID)
 	}
-	denseNumbers(t, all.device, siteCode)
+	checkDenseNumbers(t, all.device, siteCode)
 	saved := 0
 	for _, w := range s.workers {
 		saved += w.checkKept(t, views)
 	}
-	checkOrder(t, "claims", claimModel, s.history(views, matter{
-		deeds: func(w *worker) []deed { return w.claims }, read: assigneeIn, done: func(w *worker, got string) bool { return got == w.desktop.me },
+	checkLinearizable(t, "claims", claimModel, s.history(views, operationKind{
+		operations: func(w *worker) []operation { return w.claims }, read: committedAssignee, done: func(w *worker, got string) bool { return got == w.desktop.personID },
 	}))
-	numbers := s.history(views, matter{
-		deeds: func(w *worker) []deed { return w.made }, read: numberIn, done: func(_ *worker, got string) bool { return got != "" },
+	numbers := s.history(views, operationKind{
+		operations: func(w *worker) []operation { return w.made }, read: numberIn, done: func(_ *worker, got string) bool { return got != "" },
 	})
-	checkOrder(t, "numbers", numberModel(numbers), numbers)
+	checkLinearizable(t, "numbers", numberModel(numbers), numbers)
 	swaps := s.checkPublished(t)
-	for _, d := range s.everyone() {
-		for _, found := range checkup(t, d) {
+	for _, d := range s.allDevices() {
+		for _, found := range runCheckup(t, d) {
 			if !found.OK {
 				t.Errorf("%s is not well: %s", d.name, found.Sentence)
 			}
@@ -163,7 +163,7 @@ func numberIn(view *ticketapi.TicketView) string {
 	return *view.Number
 }
 
-// checkKept fails for what was acknowledged and is missing, or is there twice. It gives how much was acknowledged.
+// checkKept fails if an acknowledged edit is missing or duplicated. It returns the number of acknowledged edits.
 func (w *worker) checkKept(t *testing.T, views map[string]ticketapi.TicketView) (saved int) {
 	t.Helper()
 	for _, d := range w.made {
@@ -178,7 +178,7 @@ func (w *worker) checkKept(t *testing.T, views map[string]ticketapi.TicketView) 
 	for text, n := range w.notes {
 		view := views[n.ticket]
 		times := 0
-		for _, said := range saidOn(&view, "note") {
+		for _, said := range commentsOn(&view, "note") {
 			if said == text {
 				times++
 			}
@@ -193,43 +193,44 @@ func (w *worker) checkKept(t *testing.T, views map[string]ticketapi.TicketView) 
 	return saved
 }
 
-// matter is one kind of deed: where people remember it, how its answer is read from a ticket, and whether an answer says that it was done.
-type matter struct {
-	deeds func(*worker) []deed
-	read  func(*ticketapi.TicketView) string
-	done  func(w *worker, got string) bool
+// operationKind describes one kind of operation: where workers record it, how to read its result from a ticket, and whether a result
+// means success.
+type operationKind struct {
+	operations func(*worker) []operation
+	read       func(*ticketapi.TicketView) string
+	done       func(w *worker, got string) bool
 }
 
-// history gives the deeds as porcupine reads them. What nobody saw the outcome of may have happened at any time after the call, or, where it was
-// never acknowledged and had no effect, not at all.
-func (s *storm) history(views map[string]ticketapi.TicketView, m matter) []porcupine.Operation {
+// history returns the operations in Porcupine's form. One whose outcome nobody saw may have happened at any time after its call, or not
+// at all if it was never acknowledged and had no effect.
+func (s *storm) history(views map[string]ticketapi.TicketView, m operationKind) []porcupine.Operation {
 	var all []porcupine.Operation
 	for _, w := range s.workers {
-		for _, d := range m.deeds(w) {
+		for _, d := range m.operations(w) {
 			view := views[d.ticket]
 			answer := int64(math.MaxInt64)
 			if !d.answer.IsZero() {
 				answer = d.answer.UnixNano()
-			} else if d.got = m.read(&view); !d.saved && !m.done(w, d.got) {
+			} else if d.result = m.read(&view); !d.saved && !m.done(w, d.result) {
 				continue
 			}
 			all = append(all, porcupine.Operation{
-				ClientId: w.number, Call: d.call.UnixNano(), Return: answer, Input: asked{d.ticket, w.desktop.me}, Output: d.got,
+				ClientId: w.number, Call: d.call.UnixNano(), Return: answer, Input: operationInput{d.ticket, w.desktop.personID}, Output: d.result,
 			})
 		}
 	}
 	return all
 }
 
-// asked is what a deed asks for.
-type asked struct{ ticket, person string }
+// operationInput is what an operation requests.
+type operationInput struct{ ticket, person string }
 
-// claimModel is a desk where the first who asks gets a ticket.
+// claimModel models a desk where the first claim on a ticket wins.
 var claimModel = porcupine.Model{
 	Partition: func(history []porcupine.Operation) [][]porcupine.Operation {
 		byTicket := map[string][]porcupine.Operation{}
 		for _, o := range history {
-			ticket := o.Input.(asked).ticket
+			ticket := o.Input.(operationInput).ticket
 			byTicket[ticket] = append(byTicket[ticket], o)
 		}
 		var parts [][]porcupine.Operation
@@ -242,13 +243,14 @@ var claimModel = porcupine.Model{
 	Step: func(state, input, output any) (bool, any) {
 		owner := state.(string)
 		if owner == "" {
-			owner = input.(asked).person
+			owner = input.(operationInput).person
 		}
 		return output == owner, owner
 	},
 }
 
-// numberModel is a desk that counts its tickets. What it gave to tickets of others, before the storm or without a witness, is passed over.
+// numberModel models a desk that numbers tickets in sequence. It skips numbers that went to other tickets, before the storm or
+// unobserved.
 func numberModel(history []porcupine.Operation) porcupine.Model {
 	var given []string
 	for _, o := range history {
@@ -268,12 +270,12 @@ func numberModel(history []porcupine.Operation) porcupine.Model {
 	}
 }
 
-// orderTime bounds the search for an order.
-const orderTime = 30 * time.Second
+// linearizabilityTimeout limits Porcupine's search for a valid order.
+const linearizabilityTimeout = 30 * time.Second
 
-func checkOrder(t *testing.T, what string, model porcupine.Model, history []porcupine.Operation) {
+func checkLinearizable(t *testing.T, what string, model porcupine.Model, history []porcupine.Operation) {
 	t.Helper()
-	if got := porcupine.CheckOperationsTimeout(model, history, orderTime); got != porcupine.Ok {
+	if got := porcupine.CheckOperationsTimeout(model, history, linearizabilityTimeout); got != porcupine.Ok {
 		t.Errorf("no order of %d %s fits what people saw: %s", len(history), what, got)
 		return
 	}

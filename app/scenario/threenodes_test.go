@@ -9,13 +9,13 @@ import (
 	"holdfast/app/api"
 )
 
-// TestThreeNodesAreSetUpAndALaptopIsStolen follows the page for a new organisation's first day, and the one for its worst.
+// This follows the runbooks for setting up three nodes and for a stolen laptop.
 func TestThreeNodesAreSetUpAndALaptopIsStolen(t *testing.T) {
 	t.Parallel()
-	setUp := &runbook{page: "three-nodes.md", vars: spare(t, map[string]string{"NODE1": filepath.Join(t.TempDir(), "data"), "ADDRESS1": freeAddress(t)})}
+	setUp := &runbook{page: "three-nodes.md", vars: withSpareNodes(t, map[string]string{"NODE1": filepath.Join(t.TempDir(), "data"), "ADDRESS1": freeAddress(t)})}
 	setUp.follow(t)
 	first := setUp.devices["NODE1"]
-	awaitVotes(t, first, 3)
+	awaitVoters(t, first, 3)
 	names := []string{}
 	for _, member := range get[api.Members](t, first, "/sync/members").Members {
 		names = append(names, member.Name)
@@ -23,27 +23,27 @@ func TestThreeNodesAreSetUpAndALaptopIsStolen(t *testing.T) {
 	if slices.Sort(names); !slices.Equal(names, []string{"Node 1", "Node 2", "Node 3"}) {
 		t.Errorf("the nodes are called %v", names)
 	}
-	admin := desktopOn("Admin", filepath.Join(t.TempDir(), "data"))
-	succeed(t, "join", "--data", admin.folder, setUp.invite, "--person", "Ada Lovelace")
+	admin := newDesktop("Admin", filepath.Join(t.TempDir(), "data"))
+	mustRun(t, "join", "--data", admin.folder, setUp.invite, "--person", "Ada Lovelace")
 	admin.start(t)
 	c := &cluster{nodes: []*device{first}}
 	stolen := c.join(t, "Stolen", "Blaise Pascal")
 	known := stolen.create(t, map[string]any{"title": "Agreed before the theft"}).ID
-	awaitSame(t, first, admin, stolen)
+	awaitConverged(t, first, admin, stolen)
 
 	theft := &runbook{page: "stolen-laptop.md", vars: map[string]string{"NODE": first.folder, "LOST": "Desktop Stolen", "PERSON": "Blaise Pascal"}}
 	theft.follow(t)
-	await(t, "the stolen laptop is empty", agreeTime, func() bool { return !get[api.Setup](t, stolen, "/setup").Ready })
-	again := desktopOn("Another", filepath.Join(t.TempDir(), "data"))
-	succeed(t, "join", "--data", again.folder, theft.invite)
+	await(t, "the stolen laptop is empty", syncTimeout, func() bool { return !get[api.Setup](t, stolen, "/setup").Ready })
+	again := newDesktop("Another", filepath.Join(t.TempDir(), "data"))
+	mustRun(t, "join", "--data", again.folder, theft.invite)
 	again.start(t)
 	if again.person != stolen.person {
 		t.Errorf("the new laptop is that of %s, want %s", again.person, stolen.person)
 	}
-	await(t, "the new laptop shows what its person did", agreeTime, func() bool { return again.shows(known) })
+	await(t, "the new laptop shows what its person did", syncTimeout, func() bool { return again.hasRecord(known) })
 }
 
-// TestANodeIsRenamed starts a node that is there already with another name, and then gives it one from elsewhere.
+// TestANodeIsRenamed restarts a node under another name, and then renames it with a command.
 func TestANodeIsRenamed(t *testing.T) {
 	t.Parallel()
 	node := &device{
@@ -59,14 +59,14 @@ func TestANodeIsRenamed(t *testing.T) {
 	node.running.stop(t)
 	node.args = append(node.args, "--device", "Cellar")
 	node.start(t)
-	await(t, "the node has its new name", agreeTime, func() bool { return name() == "Cellar" })
+	await(t, "the node has its new name", syncTimeout, func() bool { return name() == "Cellar" })
 	own := get[api.SyncStatus](t, node, "/sync").Device.ID
-	succeed(t, "devices", "--data", node.folder, "--device", own, "--name", "Attic")
-	await(t, "the node is called anew", agreeTime, func() bool { return name() == "Attic" })
-	failure(t, "invalid", "devices", "--data", node.folder, "--device", own, "--name", " ")
+	mustRun(t, "devices", "--data", node.folder, "--device", own, "--name", "Attic")
+	await(t, "the node is called anew", syncTimeout, func() bool { return name() == "Attic" })
+	expectFailure(t, "invalid", "devices", "--data", node.folder, "--device", own, "--name", " ")
 }
 
-// TestANodeBeginsAClusterInGerman: the configuration is in the language that was asked for, for everybody who joins.
+// The configuration is in the requested language, for every device that joins.
 func TestANodeBeginsAClusterInGerman(t *testing.T) {
 	t.Parallel()
 	node := &device{

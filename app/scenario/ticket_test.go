@@ -14,11 +14,11 @@ import (
 	ticketapi "holdfast/backend/itsm/ticket/httpapi"
 )
 
-// create makes an incident.
+// create creates an incident.
 func (d *device) create(t *testing.T, fields map[string]any) api.RecordView {
 	t.Helper()
 	var view api.RecordView
-	d.call(t, http.MethodPost, "/records/incident", d.ticketOf(fields), &view)
+	d.call(t, http.MethodPost, "/records/incident", d.ticketRequest(fields), &view)
 	return view
 }
 
@@ -27,16 +27,18 @@ func (d *device) ticket(t *testing.T, id string) ticketapi.TicketView {
 	return get[ticketapi.TicketView](t, d, "/tickets/"+id)
 }
 
-// shows reports whether the device has the record.
-func (d *device) shows(id string) bool { return d.try(http.MethodGet, "/records/"+id, nil, nil) == nil }
+// hasRecord reports whether the device has the record.
+func (d *device) hasRecord(id string) bool {
+	return d.try(http.MethodGet, "/records/"+id, nil, nil) == nil
+}
 
-// change makes one edit of the steps.
-func (d *device) change(t *testing.T, id string, steps ...api.ChangeWish) {
+// edit saves the steps as one edit.
+func (d *device) edit(t *testing.T, id string, steps ...api.ChangeWish) {
 	t.Helper()
 	d.call(t, http.MethodPost, "/records/"+id+"/changes", map[string]any{"changes": steps}, nil)
 }
 
-// fieldOf gives a field as the record shows it.
+// fieldOf returns a field of a record's view.
 func fieldOf(t *testing.T, view *api.RecordView, name string) *api.FieldView {
 	t.Helper()
 	i := slices.IndexFunc(view.Fields, func(field api.FieldView) bool { return field.Name == name })
@@ -46,35 +48,35 @@ func fieldOf(t *testing.T, view *api.RecordView, name string) *api.FieldView {
 	return &view.Fields[i]
 }
 
-// set replaces what the device shows in a register.
+// set replaces the value that the device shows in a register.
 func (d *device) set(t *testing.T, id, field string, value any) {
 	t.Helper()
 	view := d.ticket(t, id)
-	d.change(t, id, api.ChangeWish{Op: "set", Field: field, Value: value, Seen: fieldOf(t, &view.RecordView, field).Seen})
+	d.edit(t, id, api.ChangeWish{Op: "set", Field: field, Value: value, Seen: fieldOf(t, &view.RecordView, field).Seen})
 }
 
-// rewrite changes a text from what the device shows.
+// rewrite edits a text, starting from the version that the device shows.
 func (d *device) rewrite(t *testing.T, id, field string, edit func(string) string) {
 	t.Helper()
 	view := d.ticket(t, id)
 	shown := fieldOf(t, &view.RecordView, field)
 	base, _ := shown.Value.(string)
-	d.change(t, id, api.ChangeWish{Op: "text", Field: field, Value: edit(base), Base: base, Seen: shown.Seen})
+	d.edit(t, id, api.ChangeWish{Op: "text", Field: field, Value: edit(base), Base: base, Seen: shown.Seen})
 }
 
 func (d *device) tag(t *testing.T, id, op, tag string) {
 	t.Helper()
 	view := d.ticket(t, id)
-	d.change(t, id, api.ChangeWish{Op: op, Field: "tags", Value: tag, Seen: fieldOf(t, &view.RecordView, "tags").Seen})
+	d.edit(t, id, api.ChangeWish{Op: op, Field: "tags", Value: tag, Seen: fieldOf(t, &view.RecordView, "tags").Seen})
 }
 
-// say writes a reply or a note.
-func (d *device) say(t *testing.T, id, how, text string) {
+// addComment adds a reply or a note.
+func (d *device) addComment(t *testing.T, id, how, text string) {
 	t.Helper()
 	d.call(t, http.MethodPost, "/tickets/"+id+"/"+how, map[string]any{"text": text}, nil)
 }
 
-// transition takes a ticket on to a state; what the step requires and the test does not give is filled in.
+// transition moves a ticket to a state, and fills in required fields that the test does not supply.
 func (d *device) transition(t *testing.T, id, to string, with map[string]any) {
 	t.Helper()
 	view := d.ticket(t, id)
@@ -84,16 +86,16 @@ func (d *device) transition(t *testing.T, id, to string, with map[string]any) {
 	}
 	filled := map[string]any{}
 	for _, field := range view.Next[i].Required {
-		filled[field.Name] = d.anything(t, &field)
+		filled[field.Name] = d.anyValidValue(t, &field)
 	}
 	for name, value := range with {
 		filled[name] = value
 	}
-	d.change(t, id, api.ChangeWish{Op: "transition", Field: "status", To: to, From: view.Status.Key, With: filled})
+	d.edit(t, id, api.ChangeWish{Op: "transition", Field: "status", To: to, From: view.Status.Key, With: filled})
 }
 
-// anything gives a value that a field takes.
-func (d *device) anything(t *testing.T, field *api.FormField) any {
+// anyValidValue returns a value that the field accepts.
+func (d *device) anyValidValue(t *testing.T, field *api.FormField) any {
 	t.Helper()
 	switch {
 	case len(field.Choices) > 0:
@@ -131,23 +133,23 @@ func (d *device) list(t *testing.T, path string) []api.Row {
 	}
 }
 
-// total counts the incidents that the device shows.
-func (d *device) total(t *testing.T) int {
+// countIncidents returns the number of incidents that the device lists.
+func (d *device) countIncidents(t *testing.T) int {
 	t.Helper()
 	return get[api.Page](t, d, "/tickets?view=all&limit=1").Total
 }
 
-// awaitTotal waits until the device lists so many incidents: lists follow the data a moment later.
-func awaitTotal(t *testing.T, d *device, want int) {
+// awaitIncidentCount waits until the device lists that many incidents, because lists lag behind the store.
+func awaitIncidentCount(t *testing.T, d *device, want int) {
 	t.Helper()
-	await(t, fmt.Sprintf("%s lists %d incidents", d.name, want), agreeTime, func() bool { return d.total(t) == want })
+	await(t, fmt.Sprintf("%s lists %d incidents", d.name, want), syncTimeout, func() bool { return d.countIncidents(t) == want })
 }
 
-// denseNumbers fails unless the incidents' numbers are INC-SITE-00001, 00002, … without a gap or a repetition.
-func denseNumbers(t *testing.T, d *device, site string) {
+// checkDenseNumbers fails unless the incidents' numbers are INC-SITE-00001, 00002, … without a gap or a duplicate.
+func checkDenseNumbers(t *testing.T, d *device, site string) {
 	t.Helper()
 	var rows []api.Row
-	await(t, d.name+" lists every ticket with its number", agreeTime, func() bool {
+	await(t, d.name+" lists every ticket with its number", syncTimeout, func() bool {
 		rows = d.list(t, "/tickets?view=all&kind=incident")
 		return !slices.ContainsFunc(rows, func(row api.Row) bool { return row.Number == nil })
 	})
@@ -168,8 +170,8 @@ func denseNumbers(t *testing.T, d *device, site string) {
 	}
 }
 
-// saidOn lists the texts of a ticket's conversation of one kind.
-func saidOn(view *ticketapi.TicketView, kind string) []string {
+// commentsOn returns the texts of a ticket's conversation entries of one kind.
+func commentsOn(view *ticketapi.TicketView, kind string) []string {
 	var texts []string
 	for _, entry := range view.Conversation {
 		if entry.Kind == kind {

@@ -12,7 +12,7 @@ import (
 // release is the version that the program under test is built as.
 const release = "9.0.0"
 
-// versionsOn gives by their names which versions the devices run, as one of them shows it.
+// versionsOn returns the version that each device runs, by device name, as d shows it.
 func versionsOn(t *testing.T, d *device) map[string]string {
 	t.Helper()
 	versions := map[string]string{}
@@ -22,26 +22,26 @@ func versionsOn(t *testing.T, d *device) map[string]string {
 	return versions
 }
 
-// as ends a device and starts it with another program; "" is that under test.
-func (d *device) as(t *testing.T, program string) {
+// restartWith restarts a device with another program; "" means the program under test.
+func (d *device) restartWith(t *testing.T, program string) {
 	t.Helper()
 	d.running.stop(t)
 	d.program = program
 	d.start(t)
 }
 
-// TestTwoLaptopsAreUpgradedAndPutBack follows the manual's page on upgrades, from the first release on.
+// This follows the manual's page on upgrades, starting from the first release.
 func TestTwoLaptopsAreUpgradedAndPutBack(t *testing.T) {
 	t.Parallel()
 	old := releasedProgram(t, firstRelease)
 	if old == "" {
 		return
 	}
-	a, b := desktopOn("A", filepath.Join(t.TempDir(), "data")), desktopOn("B", filepath.Join(t.TempDir(), "data"))
+	a, b := newDesktop("A", filepath.Join(t.TempDir(), "data")), newDesktop("B", filepath.Join(t.TempDir(), "data"))
 	a.program, b.program = old, old
 	a.run(t, "init", "--data", a.folder, "--site", siteCode, "--name", "Lyon", "--person", "Ada Lovelace", "--device", "A")
 	a.start(t)
-	if end := holdfast(t, "invite", "--data", a.folder, "--role", "desktop"); !strings.Contains(end.stderr, "An older version of Holdfast still runs") {
+	if end := runHoldfast(t, "invite", "--data", a.folder, "--role", "desktop"); !strings.Contains(end.stderr, "An older version of Holdfast still runs") {
 		t.Errorf("a new command says to the old program: %s", end.stderr)
 	}
 	b.run(t, "join", "--data", b.folder, a.inviteOverAPI(t, "desktop"), "--person", "Blaise Pascal", "--device", "B")
@@ -49,63 +49,63 @@ func TestTwoLaptopsAreUpgradedAndPutBack(t *testing.T) {
 	var tickets []string
 	bothWork := func(when string) {
 		t.Helper()
-		await(t, "B knows its person "+when, agreeTime, func() bool { return b.shows(b.person) })
+		await(t, "B knows its person "+when, syncTimeout, func() bool { return b.hasRecord(b.person) })
 		for _, d := range []*device{a, b} {
 			tickets = append(tickets, d.create(t, map[string]any{"title": "Written " + when}).ID)
 		}
-		await(t, "both have all tickets with their numbers "+when, agreeTime, func() bool {
-			return !slices.ContainsFunc(tickets, func(id string) bool { return !a.shows(id) || !b.shows(id) || b.ticket(t, id).Number == nil })
+		await(t, "both have all tickets with their numbers "+when, syncTimeout, func() bool {
+			return !slices.ContainsFunc(tickets, func(id string) bool { return !a.hasRecord(id) || !b.hasRecord(id) || b.ticket(t, id).Number == nil })
 		})
-		awaitSame(t, a, b)
+		awaitConverged(t, a, b)
 	}
 	bothWork("before")
 
-	a.as(t, "")
+	a.restartWith(t, "")
 	bothWork("with mixed versions")
 	if got := versionsOn(t, a); got["A"] != release || got["B"] != "" {
 		t.Errorf("after the first upgrade the versions are %v", got)
 	}
-	b.as(t, "")
+	b.restartWith(t, "")
 	bothWork("after both upgrades")
-	await(t, "each shows the other's version", agreeTime, func() bool { return versionsOn(t, a)["B"] == release && versionsOn(t, b)["A"] == release })
+	await(t, "each shows the other's version", syncTimeout, func() bool { return versionsOn(t, a)["B"] == release && versionsOn(t, b)["A"] == release })
 
-	if end := holdfast(t, "rollback", "--data", b.folder); end.code == 0 {
+	if end := runHoldfast(t, "rollback", "--data", b.folder); end.code == 0 {
 		t.Fatal("the data was put back under a running program")
 	}
 	b.pause(t)
 	b.create(t, map[string]any{"title": "Never shared"})
 	b.running.stop(t)
-	if said := failure(t, "conflict", "rollback", "--data", b.folder); !strings.Contains(said, "1 change waits") {
+	if said := expectFailure(t, "conflict", "rollback", "--data", b.folder); !strings.Contains(said, "1 change waits") {
 		t.Errorf("with a change that waits the rollback says %q", said)
 	}
-	if said := succeed(t, "rollback", "--data", b.folder, "--lose-changes"); !strings.Contains(said, "as Holdfast 0.1.0 left it") {
+	if said := mustRun(t, "rollback", "--data", b.folder, "--lose-changes"); !strings.Contains(said, "as Holdfast 0.1.0 left it") {
 		t.Errorf("the rollback says %q", said)
 	}
 	aside, _ := filepath.Glob(filepath.Join(b.folder, "rolled-back-*"))
-	if len(aside) != 1 || !strings.Contains(succeed(t, "export", "--data", aside[0], "-"), "Written after both upgrades") {
+	if len(aside) != 1 || !strings.Contains(mustRun(t, "export", "--data", aside[0], "-"), "Written after both upgrades") {
 		t.Errorf("the work since the upgrade is not in %v", aside)
 	}
-	if said := succeed(t, "status", "--data", aside[0], "--json"); !strings.Contains(said, `"paused"`) {
+	if said := mustRun(t, "status", "--data", aside[0], "--json"); !strings.Contains(said, `"paused"`) {
 		t.Errorf("what was set aside shares: %s", said)
 	}
 	b.program = old
 	b.start(t)
 	b.resume(t)
 	bothWork("after a rollback")
-	await(t, "A shows that B went back", agreeTime, func() bool { return versionsOn(t, a)["B"] == "" })
+	await(t, "A shows that B went back", syncTimeout, func() bool { return versionsOn(t, a)["B"] == "" })
 
-	a.as(t, old)
+	a.restartWith(t, old)
 	bothWork("with the old program on the new data")
 }
 
 func TestDiagnosticsNameNobody(t *testing.T) {
 	t.Parallel()
-	d := desktopOn("A", foundSite(t, "LYO", "Ada Lovelace", "--device", "Ada's laptop"))
+	d := newDesktop("A", initSite(t, "LYO", "Ada Lovelace", "--device", "Ada's laptop"))
 	d.start(t)
 	d.create(t, map[string]any{"title": "Payroll leak"})
 	diagnosed := func(wanted string) {
 		t.Helper()
-		text := succeed(t, "diagnostics", "--data", d.folder)
+		text := mustRun(t, "diagnostics", "--data", d.folder)
 		for _, personal := range []string{"Ada", "Payroll", "LYO", "127.0.0.1", d.folder} {
 			if strings.Contains(text, personal) {
 				t.Errorf("%q stands in %s", personal, text)

@@ -14,7 +14,7 @@ import (
 func computerIn(t *testing.T, zone, folder string) func(args ...string) string {
 	return func(args ...string) string {
 		t.Helper()
-		end := holdfastBy(t, append([]string{"env", "TZ=" + zone}, underTest(nil)...), append(args, "--data", folder)...)
+		end := runHoldfastWith(t, append([]string{"env", "TZ=" + zone}, programUnderTest(nil)...), append(args, "--data", folder)...)
 		if end.code != 0 {
 			t.Fatalf("holdfast %q in %s ended with %d: %s", args, zone, end.code, end.stderr)
 		}
@@ -49,11 +49,11 @@ func TestAnUnknownZoneIsRefused(t *testing.T) {
 	t.Parallel()
 	folder := filepath.Join(t.TempDir(), "data")
 	begin := []string{"init", "--data", folder, "--site", "LYO", "--name", "Lyon", "--person", "Ana", "--zone"}
-	expectText(t, "init", failure(t, "invalid", append(begin, "Lyon")...), `no time zone called "Lyon"`)
-	if setup := printed[api.Setup](t, append(begin, "Europe/Paris")...); setup.Zone != "Europe/Paris" || setup.Site.Zone != "Europe/Paris" {
+	expectText(t, "init", expectFailure(t, "invalid", append(begin, "Lyon")...), `no time zone called "Lyon"`)
+	if setup := mustRunJSON[api.Setup](t, append(begin, "Europe/Paris")...); setup.Zone != "Europe/Paris" || setup.Site.Zone != "Europe/Paris" {
 		t.Errorf("the site is in %q", setup.Zone)
 	}
-	expectText(t, "new site", failure(t, "invalid", "new", "site", "title=Gent", "code=GNT", "zone=Gent", "--data", folder), "no time zone")
+	expectText(t, "new site", expectFailure(t, "invalid", "new", "site", "title=Gent", "code=GNT", "zone=Gent", "--data", folder), "no time zone")
 }
 
 func TestListsAndReportsAgreeOnTheSitesMonth(t *testing.T) {

@@ -11,8 +11,6 @@ import (
 // withDataLoss runs a fault that makes a device lose data. An edit survives as long as one replica holds it, so only the edits that
 // this device alone held are marked as possibly lost. Edits in the Raft log are decided, or held by the node that planned them. The
 // fault is skipped if it would orphan other edits, and it is an error if nobody held an undecided edit beforehand.
-
-// withDataLoss lets a device go on with less than it had. Before it, every undecided edit must be held by somebody.
 func (w *world) withDataLoss(d *device, inject func() error) error {
 	only, err := w.heldOnlyBy(d)
 	if err != nil {

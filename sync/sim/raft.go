@@ -10,8 +10,6 @@ import (
 )
 
 // plannedState is a space's committed state with a leader's proposed but unapplied entries on top.
-
-// plannedState is committed state with the entries of a leader that are under way on top.
 type plannedState struct {
 	store     *store.Store
 	space     record.Space

@@ -17,8 +17,6 @@ import (
 // raftCluster is one generation of Raft: a log that all its members share. When a majority of the nodes is permanently lost, one
 // replica becomes the first node of a new generation, with all that it holds. The earlier cluster's nodes may be gone, or may continue
 // until they learn of the recovery.
-
-// raftCluster is one incarnation of Raft: a log that all its members agree on.
 type raftCluster struct {
 	generation uint64
 	first      uint64 // the position before its first entry

@@ -67,7 +67,7 @@ func (d decider) Decide(
 // MayGiveUp implements node.Decider.
 func (decider) MayGiveUp(record.Reader, *record.Edit, *record.Edit) bool { return true }
 
-// Ready implements node.Decider.
+// Ready implements node.ReadinessChecker.
 func (d decider) Ready(committed record.Reader, edit *record.Edit) bool {
 	if d.mover != nil && d.mover.concerns(edit) {
 		return d.mover.ready(d.store, committed, edit)
@@ -75,7 +75,7 @@ func (d decider) Ready(committed record.Reader, edit *record.Edit) bool {
 	return record.Ready(committed, d.interpret(edit))
 }
 
-// Understands implements node.Understanding.
+// Understands implements node.VersionChecker.
 func (d decider) Understands(edit *record.Edit) bool { return d.kinds.Understands(edit) }
 
 // interpret returns an edit as the node's release understands it: the newer one treats opRaise as a counter operation.

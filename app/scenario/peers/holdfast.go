@@ -17,14 +17,14 @@ import (
 )
 
 const (
-	holdfast = "holdfast"
-	byHand   = 500 // so often is done what people do one by one
-	searches = 200
-	apart    = 1000 // so many tickets are changed on two replicas that are cut off, in another field on each
+	holdfast      = "holdfast"
+	repetitions   = 500 // repetitions of each interactive operation
+	searches      = 200
+	mergedTickets = 1000 // tickets that two disconnected replicas both edit, each in a different field
 )
 
-// runHoldfast goes the way of a new site: its tickets come in from a file, people work, the program is started anew, and a second desktop joins.
-func runHoldfast(ctx context.Context, r *rig) error {
+// runHoldfast measures the life of a new site: tickets are imported, users work, the program restarts, and a second desktop joins.
+func runHoldfast(ctx context.Context, r *benchmark) error {
 	first, second, file := filepath.Join(r.folder, "first"), filepath.Join(r.folder, "second"), filepath.Join(r.folder, "tickets.jsonl")
 	if err := r.writeExport(file); err != nil {
 		return err
@@ -32,28 +32,28 @@ func runHoldfast(ctx context.Context, r *rig) error {
 	if err := r.command(ctx, "init", "--data", first, "--site", "LYO", "--name", "Lyon", "--person", "Ana"); err != nil {
 		return err
 	}
-	d, err := r.openDesk(ctx, first)
+	d, err := r.startDesktop(ctx, first)
 	if err != nil {
 		return err
 	}
-	err = errors.Join(r.importing(ctx, d, first, file), r.working(ctx, d), d.close())
+	err = errors.Join(r.measureImport(ctx, d, first, file), r.measureDailyWork(ctx, d), d.close())
 	if err != nil {
 		return err
 	}
-	if d, err = r.openDesk(ctx, first); err != nil {
+	if d, err = r.startDesktop(ctx, first); err != nil {
 		return err
 	}
 	if err := d.call(ctx, http.MethodGet, "/tickets?limit=50", nil, nil); err != nil {
 		return errors.Join(err, d.close())
 	}
-	r.note(measurement{holdfast, firstPage, milliseconds(time.Since(d.begun)), "ms", "from the start of the process"})
-	time.Sleep(3 * time.Second) // what a start leaves to be done is done
-	r.note(measurement{holdfast, memoryIdle, resident(d.process.Process.Pid, "VmRSS"), "MB", "of a start, resident"})
-	return errors.Join(r.joining(ctx, d, first, second), d.close())
+	r.record(measurement{holdfast, firstPage, milliseconds(time.Since(d.started)), "ms", "from the start of the process"})
+	time.Sleep(3 * time.Second) // Let the background work of the start finish.
+	r.record(measurement{holdfast, memoryIdle, memoryMB(d.process.Process.Pid, "VmRSS"), "MB", "of a start, resident"})
+	return errors.Join(r.measureFirstSync(ctx, d, first, second), d.close())
 }
 
 // command runs one of the program's commands.
-func (r *rig) command(ctx context.Context, words ...string) error {
+func (r *benchmark) command(ctx context.Context, words ...string) error {
 	out, err := exec.CommandContext(ctx, r.program, words...).CombinedOutput()
 	if err != nil {
 		return fmt.Errorf("holdfast %s: %w: %.400s", words[0], err, out)
@@ -61,151 +61,151 @@ func (r *rig) command(ctx context.Context, words ...string) error {
 	return nil
 }
 
-// importing brings the file in through the command, while somebody goes on making tickets.
-func (r *rig) importing(ctx context.Context, d *desk, data, file string) error {
+// measureImport imports the file with the command while a user keeps creating tickets.
+func (r *benchmark) measureImport(ctx context.Context, d *desktop, data, file string) error {
 	person, err := d.person(ctx)
 	if err != nil {
 		return err
 	}
 	begun := time.Now()
-	brought := make(chan error, 1)
-	go func() { brought <- r.command(ctx, "import", "--data", data, file) }()
+	imported := make(chan error, 1)
+	go func() { imported <- r.command(ctx, "import", "--data", data, file) }()
 	var took []time.Duration
-	own := 0.0 // memory that is not a mapped file, which the system takes back when it needs it
+	anonymousMB := 0.0 // memory without mapped files, which the system can reclaim
 	for waiting := true; waiting; {
 		select {
-		case err = <-brought:
+		case err = <-imported:
 			waiting = false
 		case <-time.After(200 * time.Millisecond):
 			at := time.Now()
 			err = d.create(ctx, person, "Made meanwhile")
 			took = append(took, time.Since(at))
-			own = max(own, resident(d.process.Process.Pid, "RssAnon"))
+			anonymousMB = max(anonymousMB, memoryMB(d.process.Process.Pid, "RssAnon"))
 		}
 		if err != nil {
 			return err
 		}
 	}
 	err = await(ctx, func() (bool, error) {
-		total, err := d.listed(ctx)
+		total, err := d.countTickets(ctx)
 		return total >= r.tickets+len(took), err
 	})
 	if err != nil {
 		return err
 	}
-	r.note(measurement{holdfast, importListed, time.Since(begun).Seconds(), "s", "checked, stored, agreed, with counts"})
+	r.record(measurement{holdfast, importListed, time.Since(begun).Seconds(), "s", "checked, stored, agreed, with counts"})
 	if slices.Sort(took); len(took) > 0 {
-		r.note(
+		r.record(
 			measurement{
 				holdfast,
-				createMeanwhile,
+				createDuringImport,
 				milliseconds(took[len(took)-1]),
 				"ms",
 				fmt.Sprintf("of %d, half of which took %v at most", len(took), took[len(took)/2]),
 			},
 		)
 	}
-	if err := await(ctx, func() (bool, error) { return d.finds(ctx, marker) }); err != nil {
+	if err := await(ctx, func() (bool, error) { return d.findsLastTicket(ctx, marker) }); err != nil {
 		return err
 	}
-	r.note(measurement{holdfast, importFound, time.Since(begun).Seconds(), "s", "the last ticket is found"})
-	r.note(
+	r.record(measurement{holdfast, importFound, time.Since(begun).Seconds(), "s", "the last ticket is found"})
+	r.record(
 		measurement{
 			holdfast,
 			memoryPeak,
-			resident(d.process.Process.Pid, "VmHWM"),
+			memoryMB(d.process.Process.Pid, "VmHWM"),
 			"MB",
-			fmt.Sprintf("up to the end of the import; without mapped files at most %.0f", own),
+			fmt.Sprintf("up to the end of the import; without mapped files at most %.0f", anonymousMB),
 		},
 	)
-	return r.resting(ctx, d)
+	return r.measureIdle(ctx, d)
 }
 
-// resting measures what the program does when nobody asks anything of it.
-func (r *rig) resting(ctx context.Context, d *desk) error {
+// measureIdle measures the processor use of the idle program.
+func (r *benchmark) measureIdle(ctx context.Context, d *desktop) error {
 	const settled, watched = 20 * time.Second, 10 * time.Second
 	time.Sleep(settled)
 	before := processorTime(d.process.Process.Pid)
 	time.Sleep(watched)
 	used := processorTime(d.process.Process.Pid) - before
-	r.note(measurement{holdfast, processorIdle, used.Seconds() / watched.Seconds(), "processors", "from 20 to 30 s after the import"})
+	r.record(measurement{holdfast, processorIdle, used.Seconds() / watched.Seconds(), "processors", "from 20 to 30 s after the import"})
 	return ctx.Err()
 }
 
-func (d *desk) person(ctx context.Context) (string, error) {
+func (d *desktop) person(ctx context.Context) (string, error) {
 	var me struct{ Person struct{ ID string } }
 	err := d.call(ctx, http.MethodGet, "/me", nil, &me)
 	return me.Person.ID, err
 }
 
-func (d *desk) create(ctx context.Context, caller, title string) error {
+func (d *desktop) create(ctx context.Context, caller, title string) error {
 	return d.call(ctx, http.MethodPost, "/records/incident", fields{
 		"fields": fields{"title": title, "channel": "phone", "caller": caller, "impact": "2", "urgency": "2"},
 	}, nil)
 }
 
-// working measures what people do all day.
-func (r *rig) working(ctx context.Context, d *desk) error {
+// measureDailyWork measures creating, listing and searching tickets.
+func (r *benchmark) measureDailyWork(ctx context.Context, d *desktop) error {
 	person, err := d.person(ctx)
 	if err != nil {
 		return err
 	}
-	took, err := repeated(ctx, byHand, func(i int) error { return d.create(ctx, person, fmt.Sprintf("Scanner %d does not start", i)) })
+	took, err := timeRepeatedly(ctx, repetitions, func(i int) error { return d.create(ctx, person, fmt.Sprintf("Scanner %d does not start", i)) })
 	if err != nil {
 		return err
 	}
-	r.latencies(holdfast, createTypical, createSlow, took, "over HTTP, durable, with the record as answer")
-	took, err = repeated(ctx, byHand, func(int) error {
+	r.recordLatencies(holdfast, createTypical, createSlow, took, "over HTTP, durable, with the record as answer")
+	took, err = timeRepeatedly(ctx, repetitions, func(int) error {
 		return d.call(ctx, http.MethodGet, "/tickets?view=all&status=in_progress&sort=due&limit=50", nil, nil)
 	})
 	if err != nil {
 		return err
 	}
-	r.latencies(holdfast, pageTypical, pageSlow, took, "over HTTP, with the counts of all filters")
+	r.recordLatencies(holdfast, pageTypical, pageSlow, took, "over HTTP, with the counts of all filters")
 	queries := tickettest.Queries(r.tickets, searches)
-	took, err = repeated(ctx, searches, func(i int) error {
+	took, err = timeRepeatedly(ctx, searches, func(i int) error {
 		return d.call(ctx, http.MethodGet, "/search?limit=20&q="+url.QueryEscape(strings.Join(queries[i].Words, " ")), nil, nil)
 	})
 	if err != nil {
 		return err
 	}
-	r.latencies(holdfast, searchTypical, searchSlow, took, "over HTTP")
+	r.recordLatencies(holdfast, searchTypical, searchSlow, took, "over HTTP")
 	return nil
 }
 
-var invite = regexp.MustCompile(`HF1-[A-Za-z0-9-]+`)
+var invitePattern = regexp.MustCompile(`HF1-[A-Za-z0-9-]+`)
 
-// joining measures how long a new desktop takes until it shows and finds everything.
-func (r *rig) joining(ctx context.Context, d *desk, first, second string) error {
-	said, err := exec.CommandContext(ctx, r.program, "invite", "--data", first, "--role", "desktop", "--json").Output()
+// measureFirstSync measures how long a new desktop takes to list and find everything.
+func (r *benchmark) measureFirstSync(ctx context.Context, d *desktop, first, second string) error {
+	output, err := exec.CommandContext(ctx, r.program, "invite", "--data", first, "--role", "desktop", "--json").Output()
 	if err != nil {
 		return err
 	}
-	all, err := d.listed(ctx)
+	all, err := d.countTickets(ctx)
 	if err != nil {
 		return err
 	}
 	begun := time.Now()
-	if err := r.command(ctx, "join", "--data", second, invite.FindString(string(said)), "--person", "Ben"); err != nil {
+	if err := r.command(ctx, "join", "--data", second, invitePattern.FindString(string(output)), "--person", "Ben"); err != nil {
 		return err
 	}
-	other, err := r.openDesk(ctx, second)
+	other, err := r.startDesktop(ctx, second)
 	if err != nil {
 		return err
 	}
 	err = await(ctx, func() (bool, error) {
-		total, err := other.listed(ctx)
+		total, err := other.countTickets(ctx)
 		return total >= all, err
 	})
 	if err == nil {
-		r.note(measurement{holdfast, syncListed, time.Since(begun).Seconds(), "s", "from the join"})
-		err = await(ctx, func() (bool, error) { return other.finds(ctx, marker) })
+		r.record(measurement{holdfast, syncListed, time.Since(begun).Seconds(), "s", "from the join"})
+		err = await(ctx, func() (bool, error) { return other.findsLastTicket(ctx, marker) })
 	}
 	if err == nil {
-		r.note(measurement{holdfast, syncFound, time.Since(begun).Seconds(), "s", "from the join"})
+		r.record(measurement{holdfast, syncFound, time.Since(begun).Seconds(), "s", "from the join"})
 	}
 	if err == nil {
-		err = r.merging(ctx, d, other)
+		err = r.measureMerge(ctx, d, other)
 	}
 	return errors.Join(err, other.close())
 }

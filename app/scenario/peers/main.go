@@ -1,6 +1,6 @@
-// Command peers runs Holdfast beside what people would take in its place, on the same tickets and in one run: SQLite with FTS5, PouchDB and Fossil. It prints a
-// JSON line for each measurement and then a table with the ratios. Figures of different runs are not to be compared, as machines and hours differ; ratios
-// within one are.
+// Command peers benchmarks Holdfast against alternatives (SQLite with FTS5, PouchDB and Fossil) on the same tickets in one run. It
+// prints a JSON line for each measurement and then a table of ratios. Compare only ratios within one run, because machines and their
+// load differ. Usage:
 //
 //	./build/bench.sh --peers [-tickets 100000] [-only holdfast,sqlite]
 package main
@@ -18,17 +18,17 @@ import (
 	"strings"
 )
 
-// rig is what every contestant works with.
-type rig struct {
-	folder  string // of its own, removed in the end
-	program string // Holdfast
+// benchmark holds the settings and results that all contestants share.
+type benchmark struct {
+	folder  string // temporary, removed at the end
+	program string // Holdfast's executable
 	modules string // where npm put PouchDB
 	tickets int
 	out     *json.Encoder
-	found   []measurement
+	results []measurement
 }
 
-// measurement is one thing that was measured of one contestant.
+// measurement is one result of one contestant.
 type measurement struct {
 	Who   string  `json:"who"`
 	What  string  `json:"what"`
@@ -37,25 +37,25 @@ type measurement struct {
 	Note  string  `json:"note,omitempty"`
 }
 
-func (r *rig) note(m measurement) {
-	r.found = append(r.found, m)
+func (r *benchmark) record(m measurement) {
+	r.results = append(r.results, m)
 	if err := r.out.Encode(m); err != nil {
 		fmt.Fprintln(os.Stderr, "peers:", err)
 	}
 }
 
-// contestants take turns in this order. One that is not installed says so and is left out.
+// contestants run in this order. One that is not installed is reported and skipped.
 var contestants = []struct {
 	name string
-	run  func(context.Context, *rig) error
+	run  func(context.Context, *benchmark) error
 }{
 	{"sqlite", runSQLite}, {"holdfast", runHoldfast}, {"pouchdb", runPouchDB}, {"fossil", runFossil},
 }
 
-var errMissing = errors.New("it is not installed")
+var errNotInstalled = errors.New("it is not installed")
 
 func main() {
-	r := rig{out: json.NewEncoder(os.Stdout)}
+	r := benchmark{out: json.NewEncoder(os.Stdout)}
 	flag.StringVar(&r.program, "program", "build/bin/holdfast", "the program to measure")
 	flag.StringVar(&r.modules, "modules", "", "folder in which npm installed PouchDB; empty: it is left out")
 	flag.IntVar(&r.tickets, "tickets", 100_000, "how many tickets")
@@ -67,7 +67,7 @@ func main() {
 	}
 }
 
-func run(r *rig, only string) (err error) {
+func run(r *benchmark, only string) (err error) {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer stop()
 	if r.program, err = filepath.Abs(r.program); err != nil {
@@ -83,12 +83,12 @@ func run(r *rig, only string) (err error) {
 			continue
 		}
 		switch err := c.run(ctx, r); {
-		case errors.Is(err, errMissing):
+		case errors.Is(err, errNotInstalled):
 			fmt.Fprintf(os.Stderr, "%s is left out: %v\n", c.name, err)
 		case err != nil:
 			failed = append(failed, fmt.Errorf("%s: %w", c.name, err))
 		}
 	}
-	printTable(os.Stdout, r.found)
+	printTable(os.Stdout, r.results)
 	return errors.Join(failed...)
 }

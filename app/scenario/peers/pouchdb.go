@@ -14,30 +14,30 @@ import (
 //go:embed pouchdb.mjs
 var pouchdbScript string
 
-// runPouchDB has a script of its own measure: PouchDB is at home in Node.
-func runPouchDB(ctx context.Context, r *rig) error {
+// runPouchDB takes its measurements in a script, because PouchDB runs in Node.js.
+func runPouchDB(ctx context.Context, r *benchmark) error {
 	if r.modules == "" {
-		return errMissing
+		return errNotInstalled
 	}
 	file := filepath.Join(r.folder, "pouchdb.jsonl")
 	if err := r.writeExport(file); err != nil {
 		return err
 	}
 	script := exec.CommandContext(ctx, "node", "--max-old-space-size=4096", "--input-type=module", "-", r.modules, filepath.Join(r.folder, "pouchdb"), file,
-		strconv.Itoa(apart))
+		strconv.Itoa(mergedTickets))
 	script.Stdin = strings.NewReader(pouchdbScript)
-	var said strings.Builder
-	script.Stderr = &said
+	var stderr strings.Builder
+	script.Stderr = &stderr
 	out, err := script.Output()
 	if err != nil {
-		return fmt.Errorf("%w: %.600s", err, said.String())
+		return fmt.Errorf("%w: %.600s", err, stderr.String())
 	}
 	for line := range strings.Lines(string(out)) {
 		var m measurement
 		if err := json.Unmarshal([]byte(line), &m); err != nil {
 			return fmt.Errorf("the script said %q: %w", line, err)
 		}
-		r.note(m)
+		r.record(m)
 	}
 	return nil
 }

@@ -8,41 +8,41 @@ import (
 	"text/tabwriter"
 )
 
-// What is measured. Where a peer can do the same, it is measured under the same name.
+// The names of the measurements. All contestants use the same name for the same operation.
 const (
-	firstPage       = "first page after start"
-	searchTypical   = "search, top 20, p50"
-	searchSlow      = "search, top 20, p99"
-	createTypical   = "create, p50"
-	createSlow      = "create, p99"
-	pageTypical     = "page of 50, p50"
-	pageSlow        = "page of 50, p99"
-	importListed    = "import, listed"
-	importFound     = "import, searchable"
-	createMeanwhile = "create during the import, slowest"
-	syncListed      = "first sync, listed"
-	syncFound       = "first sync, searchable"
-	merging         = "merging what two did apart"
-	memoryIdle      = "memory, idle"
-	memoryPeak      = "memory, peak"
-	processorIdle   = "processors, idle after the import"
+	firstPage          = "first page after start"
+	searchTypical      = "search, top 20, p50"
+	searchSlow         = "search, top 20, p99"
+	createTypical      = "create, p50"
+	createSlow         = "create, p99"
+	pageTypical        = "page of 50, p50"
+	pageSlow           = "page of 50, p99"
+	importListed       = "import, listed"
+	importFound        = "import, searchable"
+	createDuringImport = "create during the import, slowest"
+	syncListed         = "first sync, listed"
+	syncFound          = "first sync, searchable"
+	mergeOffline       = "merging what two did apart"
+	memoryIdle         = "memory, idle"
+	memoryPeak         = "memory, peak"
+	processorIdle      = "processors, idle after the import"
 )
 
-// goal is what Holdfast is to reach.
+// goal is Holdfast's target for one measurement.
 type goal struct {
-	what  string
-	most  float64 // in the measurement's unit; 0: no bound
-	ahead bool    // of every peer that can do it
+	what     string
+	limit    float64 // in the measurement's unit; 0 means no limit
+	mustLead bool    // Holdfast must match or beat every other contestant
 }
 
 // goals are for 100,000 tickets on two cores.
 var goals = []goal{
 	{firstPage, 1000, false}, {searchTypical, 0, true}, {searchSlow, 0, true}, {createTypical, 1.5, true}, {createSlow, 7, false},
-	{pageTypical, 1, true}, {pageSlow, 5, false}, {importListed, 10, true}, {importFound, 15, true}, {createMeanwhile, 50, false},
-	{syncListed, 5, true}, {syncFound, 8, false}, {merging, 0, true}, {memoryIdle, 300, false}, {memoryPeak, 600, false}, {processorIdle, 0.05, false},
+	{pageTypical, 1, true}, {pageSlow, 5, false}, {importListed, 10, true}, {importFound, 15, true}, {createDuringImport, 50, false},
+	{syncListed, 5, true}, {syncFound, 8, false}, {mergeOffline, 0, true}, {memoryIdle, 300, false}, {memoryPeak, 600, false}, {processorIdle, 0.05, false},
 }
 
-// printTable sets Holdfast's figures beside those of the others, with the ratio to each.
+// printTable prints Holdfast's results beside those of the others, with the ratio to each.
 func printTable(to io.Writer, found []measurement) {
 	out := tabwriter.NewWriter(to, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(out, "\nmeasured\tHoldfast\tothers (Holdfast / other)\tto reach\t")
@@ -52,13 +52,13 @@ func printTable(to io.Writer, found []measurement) {
 			continue
 		}
 		value, others := found[ours].Value, ""
-		met := g.most == 0 || value <= g.most
+		met := g.limit == 0 || value <= g.limit
 		for _, m := range found {
 			if m.What != g.what || m.Who == holdfast {
 				continue
 			}
 			others += fmt.Sprintf("%s %.3g (%.2g x)  ", m.Who, m.Value, value/m.Value)
-			met = met && (!g.ahead || value <= m.Value)
+			met = met && (!g.mustLead || value <= m.Value)
 		}
 		fmt.Fprintf(out, "%s\t%.3g %s\t%s\t%s\t%s\n", g.what, value, found[ours].Unit, others, g.text(found[ours].Unit), verdict(met))
 	}
@@ -69,10 +69,10 @@ func printTable(to io.Writer, found []measurement) {
 
 func (g goal) text(unit string) string {
 	var wanted []string
-	if g.most > 0 {
-		wanted = append(wanted, fmt.Sprintf("%g %s", g.most, unit))
+	if g.limit > 0 {
+		wanted = append(wanted, fmt.Sprintf("%g %s", g.limit, unit))
 	}
-	if g.ahead {
+	if g.mustLead {
 		wanted = append(wanted, "ahead of all")
 	}
 	return strings.Join(wanted, ", ")

@@ -9,8 +9,8 @@ import (
 	"time"
 )
 
-// repeated does something so often, one after the other, and gives how long each took, shortest first.
-func repeated(ctx context.Context, times int, do func(i int) error) ([]time.Duration, error) {
+// timeRepeatedly calls do the given number of times in sequence and returns the durations, shortest first.
+func timeRepeatedly(ctx context.Context, times int, do func(i int) error) ([]time.Duration, error) {
 	took := make([]time.Duration, 0, times)
 	for i := range times {
 		if err := ctx.Err(); err != nil {
@@ -26,16 +26,16 @@ func repeated(ctx context.Context, times int, do func(i int) error) ([]time.Dura
 	return took, nil
 }
 
-// latencies notes the middle and the slow end of sorted durations, in ms.
-func (r *rig) latencies(who, typical, slow string, took []time.Duration, note string) {
-	r.note(measurement{who, typical, milliseconds(took[len(took)/2]), "ms", note})
-	r.note(measurement{who, slow, milliseconds(took[len(took)*99/100]), "ms", note})
+// recordLatencies records the median and the 99th percentile of sorted durations, in milliseconds.
+func (r *benchmark) recordLatencies(who, typical, slow string, took []time.Duration, note string) {
+	r.record(measurement{who, typical, milliseconds(took[len(took)/2]), "ms", note})
+	r.record(measurement{who, slow, milliseconds(took[len(took)*99/100]), "ms", note})
 }
 
 func milliseconds(d time.Duration) float64 { return float64(d.Microseconds()) / 1000 }
 
-// resident gives a value of a process's status in MB, such as VmRSS and VmHWM; 0 where the system does not tell.
-func resident(pid int, name string) float64 {
+// memoryMB returns a value of a process's status in MB, such as VmRSS or VmHWM, or 0 if the system does not report it.
+func memoryMB(pid int, name string) float64 {
 	raw, err := os.ReadFile("/proc/" + strconv.Itoa(pid) + "/status")
 	if err != nil {
 		return 0
@@ -52,10 +52,10 @@ func resident(pid int, name string) float64 {
 	return 0
 }
 
-// ticksPerSecond is how Linux counts processor time in /proc.
+// ticksPerSecond is the unit of processor time in Linux's /proc.
 const ticksPerSecond = 100
 
-// processorTime gives what a process has used of the processors so far; 0 where the system does not tell.
+// processorTime returns the processor time that a process has used so far, or 0 if the system does not report it.
 func processorTime(pid int) time.Duration {
 	raw, err := os.ReadFile("/proc/" + strconv.Itoa(pid) + "/stat")
 	if err != nil {

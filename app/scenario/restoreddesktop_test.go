@@ -13,7 +13,7 @@ import (
 	"holdfast/app/api"
 )
 
-// notice gives what a device says under a name, or "".
+// notice returns the text of the device's notice with that name, or "".
 func (d *device) notice(name string) string {
 	var status api.SyncStatus
 	if d.try(http.MethodGet, "/sync", nil, &status) != nil {
@@ -25,33 +25,32 @@ func (d *device) notice(name string) string {
 	return ""
 }
 
-// TestYesterdaysCopyOfADeviceIsToldToItsPerson puts an old copy of a desktop's folder in the place of the new one: its person is told, the work in between
-// comes back, and nothing counts twice.
+// A desktop's folder is replaced by an old copy. Its user must be notified, the later work must come back, and nothing may count twice.
 func TestYesterdaysCopyOfADeviceIsToldToItsPerson(t *testing.T) {
 	t.Parallel()
-	founder := desktopOn("Founder", foundSite(t, "LYO", "Ada Lovelace"))
+	founder := newDesktop("Founder", initSite(t, "LYO", "Ada Lovelace"))
 	founder.start(t)
 	c := &cluster{nodes: []*device{founder}}
 	d := c.join(t, "Laptop", "Blaise Pascal")
 	work := func(what string, n int) {
 		for i := range n {
 			d.create(t, map[string]any{"title": fmt.Sprintf("%s %d", what, i)})
-			time.Sleep(400 * time.Millisecond) // as people save, not as a script does
+			time.Sleep(400 * time.Millisecond) // Save at a human pace.
 		}
 	}
 	work("Yesterday", 2)
-	awaitSame(t, founder, d)
+	awaitConverged(t, founder, d)
 	d.running.stop(t)
 	yesterday := t.TempDir()
 	if err := os.CopyFS(yesterday, os.DirFS(d.folder)); err != nil {
 		t.Fatal(err)
 	}
 	d.start(t)
-	if said := d.notice("put_back"); said != "" {
-		t.Errorf("an ordinary start says %q", said)
+	if output := d.notice("put_back"); output != "" {
+		t.Errorf("an ordinary start says %q", output)
 	}
 	work("Today", 4)
-	awaitSame(t, founder, d)
+	awaitConverged(t, founder, d)
 	d.running.stop(t)
 	if err := os.RemoveAll(d.folder); err != nil {
 		t.Fatal(err)
@@ -61,12 +60,12 @@ func TestYesterdaysCopyOfADeviceIsToldToItsPerson(t *testing.T) {
 	}
 
 	d.start(t)
-	await(t, "its person is told", agreeTime, func() bool { return strings.Contains(d.notice("put_back"), "was put back to how it was on") })
-	if said := succeed(t, "status", "--data", d.folder); !strings.Contains(said, "was put back to how it was on") {
-		t.Errorf("the status says nothing of it: %s", said)
+	await(t, "its person is told", syncTimeout, func() bool { return strings.Contains(d.notice("put_back"), "was put back to how it was on") })
+	if output := mustRun(t, "status", "--data", d.folder); !strings.Contains(output, "was put back to how it was on") {
+		t.Errorf("the status says nothing of it: %s", output)
 	}
 	work("After it", 1)
-	awaitSame(t, founder, d)
+	awaitConverged(t, founder, d)
 	titles := map[string]int{}
 	for _, row := range d.list(t, "/tickets?view=all") {
 		titles[row.Title]++

@@ -11,17 +11,17 @@ import (
 	"holdfast/app/api"
 )
 
-// merging measures from the moment at which two desktops meet again until both hold the same, and then looks whether both sides' work is there.
-func (r *rig) merging(ctx context.Context, first, second *desk) error {
-	if err := await(ctx, func() (bool, error) { return alike(ctx, first, second) }); err != nil {
+// measureMerge measures the time from reconnecting two desktops until they converge, and then checks that the edits of both are there.
+func (r *benchmark) measureMerge(ctx context.Context, first, second *desktop) error {
+	if err := await(ctx, func() (bool, error) { return haveConverged(ctx, first, second) }); err != nil {
 		return err
 	}
 	if err := second.call(ctx, http.MethodPost, "/sync/pause", nil, nil); err != nil {
 		return err
 	}
-	count := min(apart, r.tickets)
+	count := min(mergedTickets, r.tickets)
 	for n := range count {
-		id := r.made(n).ID.String()
+		id := r.ticket(n).ID.String()
 		if err := errors.Join(first.set(ctx, id, "location", "Cellar"), second.set(ctx, id, "caller_name", "Eva")); err != nil {
 			return err
 		}
@@ -30,13 +30,13 @@ func (r *rig) merging(ctx context.Context, first, second *desk) error {
 	if err := second.call(ctx, http.MethodPost, "/sync/resume", nil, nil); err != nil {
 		return err
 	}
-	if err := await(ctx, func() (bool, error) { return alike(ctx, first, second) }); err != nil {
+	if err := await(ctx, func() (bool, error) { return haveConverged(ctx, first, second) }); err != nil {
 		return err
 	}
-	r.note(measurement{holdfast, merging, milliseconds(time.Since(begun)), "ms", fmt.Sprintf("%d tickets, signed and agreed", count)})
+	r.record(measurement{holdfast, mergeOffline, milliseconds(time.Since(begun)), "ms", fmt.Sprintf("%d tickets, signed and agreed", count)})
 	for n := range count {
 		var view api.RecordView
-		if err := second.call(ctx, http.MethodGet, "/records/"+r.made(n).ID.String(), nil, &view); err != nil {
+		if err := second.call(ctx, http.MethodGet, "/records/"+r.ticket(n).ID.String(), nil, &view); err != nil {
 			return err
 		}
 		for _, text := range []string{"Cellar", "Eva"} {
@@ -48,12 +48,12 @@ func (r *rig) merging(ctx context.Context, first, second *desk) error {
 	return nil
 }
 
-func (d *desk) set(ctx context.Context, id, field, text string) error {
+func (d *desktop) set(ctx context.Context, id, field, text string) error {
 	return d.call(ctx, http.MethodPost, "/records/"+id+"/changes", fields{"changes": []fields{{"op": "set", "field": field, "value": text}}}, nil)
 }
 
-// alike reports whether nothing waits on either, and both have agreed on the same.
-func alike(ctx context.Context, first, second *desk) (bool, error) {
+// haveConverged reports whether neither desktop has pending edits and both have the same commits.
+func haveConverged(ctx context.Context, first, second *desktop) (bool, error) {
 	var one, other api.SyncStatus
 	err := errors.Join(first.call(ctx, http.MethodGet, "/sync", nil, &one), second.call(ctx, http.MethodGet, "/sync", nil, &other))
 	return one.Waiting+other.Waiting == 0 && other.Arriving == nil && slices.Equal(one.Spaces, other.Spaces), err

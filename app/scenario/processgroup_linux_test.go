@@ -6,20 +6,20 @@ import (
 	"syscall"
 )
 
-// ownGroup puts a process into a group of its own, which dies with the test program whatever becomes of that.
-func ownGroup() *syscall.SysProcAttr {
+// ownProcessGroup puts a process into its own group and has it killed when the test program ends, however that happens.
+func ownProcessGroup() *syscall.SysProcAttr {
 	return &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGKILL}
 }
 
-// standStill stops a process where it is, or lets it go on.
-func standStill(process *os.Process, still bool) error {
-	if still {
+// setSuspended suspends or resumes a process.
+func setSuspended(process *os.Process, suspended bool) error {
+	if suspended {
 		return process.Signal(syscall.SIGSTOP)
 	}
 	return process.Signal(syscall.SIGCONT)
 }
 
-// killGroup kills a process and all that it started, at once.
+// killGroup immediately kills a process and its children.
 func killGroup(process *os.Process) error {
 	if err := syscall.Kill(-process.Pid, syscall.SIGKILL); !errors.Is(err, syscall.ESRCH) {
 		return err

@@ -14,7 +14,7 @@ import (
 	"holdfast/app/api"
 )
 
-// lanScript makes a network of its own with a switch, and so many places on it; it says the process that holds each place.
+// lanScript creates a private network with a switch and a number of hosts, and prints the process that holds each host's namespace.
 const lanScript = `set -e
 ip link add lan type bridge
 ip link set lan up
@@ -27,17 +27,18 @@ for n in $(seq "$1"); do
 done
 wait`
 
-// lan is a local network that only the programs of this test see.
+// lan is a local network that only this test's programs see.
 type lan struct {
-	enter  []string // how nsenter gets in beside the network
-	places []string // the process that holds each
+	enter []string // nsenter's arguments other than the network namespace
+	hosts []string // the process that holds each host's namespace
 }
 
-// layLAN makes a local network with places. It gives nil where this computer allows nobody to make networks: without them nothing can move.
-func layLAN(t *testing.T, places int) *lan {
+// newLAN creates a local network with a number of hosts. It returns nil if this computer does not allow network namespaces, in which
+// case no address can change.
+func newLAN(t *testing.T, places int) *lan {
 	t.Helper()
 	holder := exec.Command("sh", "-c", lanScript, "sh", fmt.Sprint(places))
-	holder.SysProcAttr = ownGroup()
+	holder.SysProcAttr = ownProcessGroup()
 	holder.SysProcAttr.Unshareflags = syscall.CLONE_NEWNET
 	l := &lan{}
 	if os.Geteuid() != 0 {
@@ -45,7 +46,7 @@ func layLAN(t *testing.T, places int) *lan {
 		holder.SysProcAttr.UidMappings = []syscall.SysProcIDMap{{ContainerID: 0, HostID: os.Getuid(), Size: 1}}
 		l.enter = []string{"-U", "--preserve-credentials"}
 	}
-	var trouble tail
+	var trouble tailBuffer
 	holder.Stderr = &trouble
 	out, err := holder.StdoutPipe()
 	if err != nil {
@@ -59,7 +60,7 @@ func layLAN(t *testing.T, places int) *lan {
 		if err := killGroup(holder.Process); err != nil {
 			t.Error(err)
 		}
-		// It was killed, so it says so.
+		// The error only says that it was killed.
 		_ = holder.Wait()
 	})
 	lines := bufio.NewScanner(out)
@@ -68,28 +69,28 @@ func layLAN(t *testing.T, places int) *lan {
 			t.Logf("no network of one's own here: %s", &trouble)
 			return nil
 		}
-		l.places = append(l.places, lines.Text())
+		l.hosts = append(l.hosts, lines.Text())
 	}
-	go func() { _, _ = io.Copy(io.Discard, out) }() // it ends with the holder
+	go func() { _, _ = io.Copy(io.Discard, out) }() // This ends with the holder process.
 	return l
 }
 
-// at has everything that the test starts from now on run at a place.
-func (l *lan) at(t *testing.T, place int, binary string) {
+// runOn makes everything that the test starts from now on run on one host.
+func (l *lan) runOn(t *testing.T, place int, binary string) {
 	t.Helper()
 	script := filepath.Join(t.TempDir(), "holdfast-there")
-	line := fmt.Sprintf("#!/bin/sh\nexec nsenter -t %s -n %s -- '%s' \"$@\"\n", l.places[place], strings.Join(l.enter, " "), binary)
+	line := fmt.Sprintf("#!/bin/sh\nexec nsenter -t %s -n %s -- '%s' \"$@\"\n", l.hosts[place], strings.Join(l.enter, " "), binary)
 	if err := os.WriteFile(script, []byte(line), 0o700); err != nil {
 		t.Fatal(err)
 	}
 	t.Setenv(binaryVariable, script)
 }
 
-// move gives a place another address, and no other.
-func (l *lan) move(t *testing.T, place int, address string) {
+// setAddress replaces a host's addresses with a new one.
+func (l *lan) setAddress(t *testing.T, place int, address string) {
 	t.Helper()
 	for _, line := range []string{"link set lo up", "addr flush dev eth0", "addr add " + address + "/24 dev eth0", "link set eth0 up"} {
-		args := append([]string{"-t", l.places[place], "-n"}, l.enter...)
+		args := append([]string{"-t", l.hosts[place], "-n"}, l.enter...)
 		args = append(append(args, "--", "ip"), strings.Fields(line)...)
 		if out, err := exec.Command("nsenter", args...).CombinedOutput(); err != nil {
 			t.Fatalf("ip %s: %v: %s", line, err, out)
@@ -97,10 +98,10 @@ func (l *lan) move(t *testing.T, place int, address string) {
 	}
 }
 
-// TestDesktopsThatMovedFindEachOther takes a node and two desktops of which none is where the others knew it to be: the desktops find each other on their
-// network and share what waits, and when the node is back, at yet another address, they find it, and it is agreed.
+// A node and two desktops all have new addresses. The desktops must discover each other and sync their pending edits. When the node
+// returns at yet another address, they must find it and have the edits committed.
 func TestDesktopsThatMovedFindEachOther(t *testing.T) {
-	network := layLAN(t, 3)
+	network := newLAN(t, 3)
 	if network == nil {
 		return
 	}
@@ -108,42 +109,42 @@ func TestDesktopsThatMovedFindEachOther(t *testing.T) {
 	node := &device{name: "node", folder: filepath.Join(t.TempDir(), "data"), args: []string{"node", "--bootstrap", "--cluster", "Works", "--site", siteCode}}
 	a, b := networkDesktop(t, "A"), networkDesktop(t, "B")
 	for place := range 3 {
-		network.move(t, place, fmt.Sprintf("10.77.0.%d", 1+place))
+		network.setAddress(t, place, fmt.Sprintf("10.77.0.%d", 1+place))
 	}
-	network.at(t, 0, binary)
+	network.runOn(t, 0, binary)
 	node.launch(t)
 	for place, d := range []*device{a, b} {
-		network.at(t, 0, binary)
+		network.runOn(t, 0, binary)
 		invite := node.invite(t, "desktop")
-		network.at(t, 1+place, binary)
-		succeed(t, "join", "--data", d.folder, invite, "--person", "Person "+d.name, "--device", "Desktop "+d.name)
+		network.runOn(t, 1+place, binary)
+		mustRun(t, "join", "--data", d.folder, invite, "--person", "Person "+d.name, "--device", "Desktop "+d.name)
 		d.launch(t)
 	}
-	a.report(t, "Before the outage")
-	b.awaitReport(t, "Before the outage")
+	a.importTicket(t, "Before the outage")
+	b.awaitTicket(t, "Before the outage")
 	node.running.kill(t)
 	for place, d := range []*device{a, b} {
 		d.running.stop(t)
-		network.move(t, 1+place, fmt.Sprintf("10.77.0.%d", 12+place))
+		network.setAddress(t, 1+place, fmt.Sprintf("10.77.0.%d", 12+place))
 	}
 	for place, d := range []*device{a, b} {
-		network.at(t, 1+place, binary)
+		network.runOn(t, 1+place, binary)
 		d.launch(t)
 	}
-	a.report(t, "Nobody is where they were")
-	b.awaitReport(t, "Nobody is where they were")
-	network.move(t, 0, "10.77.0.11")
-	network.at(t, 0, binary)
+	a.importTicket(t, "Nobody is where they were")
+	b.awaitTicket(t, "Nobody is where they were")
+	network.setAddress(t, 0, "10.77.0.11")
+	network.runOn(t, 0, binary)
 	node.launch(t)
 	for _, d := range []*device{a, b} {
-		await(t, d.name+" has found the node", agreeTime, func() bool { return printed[api.Status](t, "status", "--data", d.folder).State == "up_to_date" })
+		await(t, d.name+" has found the node", syncTimeout, func() bool { return mustRunJSON[api.Status](t, "status", "--data", d.folder).State == "up_to_date" })
 	}
 }
 
-// TestARestoreMeetsALaptopThatTookOver takes a cluster whose only node is lost: a laptop goes on with it, at an address that nobody knew. Who then restores the
-// backup on a third computer is told so, instead of beginning the cluster a second time.
+// A cluster's only node is lost, and a laptop recovers the cluster at an address that nobody knew. Restoring the backup on a third
+// computer must report that instead of recovering the cluster a second time.
 func TestARestoreMeetsALaptopThatTookOver(t *testing.T) {
-	network := layLAN(t, 3)
+	network := newLAN(t, 3)
 	if network == nil {
 		return
 	}
@@ -151,25 +152,25 @@ func TestARestoreMeetsALaptopThatTookOver(t *testing.T) {
 	node := &device{name: "node", folder: filepath.Join(t.TempDir(), "data"), args: []string{"node", "--bootstrap", "--cluster", "Works", "--site", siteCode}}
 	laptop := networkDesktop(t, "A")
 	for place := range 3 {
-		network.move(t, place, fmt.Sprintf("10.77.0.%d", 1+place))
+		network.setAddress(t, place, fmt.Sprintf("10.77.0.%d", 1+place))
 	}
-	network.at(t, 0, binary)
+	network.runOn(t, 0, binary)
 	node.launch(t)
 	keyFile, backup := filepath.Join(t.TempDir(), "key.txt"), filepath.Join(t.TempDir(), "monday.age")
-	succeed(t, "recovery-key", "--data", node.folder, "--recovery-key", keyFile)
+	mustRun(t, "recovery-key", "--data", node.folder, "--recovery-key", keyFile)
 	key := strings.TrimSpace(string(readFile(t, keyFile)))
 	invite := node.invite(t, "desktop")
-	network.at(t, 1, binary)
-	succeed(t, "join", "--data", laptop.folder, invite, "--person", "Ana", "--device", "Laptop")
+	network.runOn(t, 1, binary)
+	mustRun(t, "join", "--data", laptop.folder, invite, "--person", "Ana", "--device", "Laptop")
 	laptop.launch(t)
-	succeed(t, "backup", "--data", node.folder, backup)
+	mustRun(t, "backup", "--data", node.folder, backup)
 	node.running.kill(t)
 	laptop.running.stop(t)
-	network.move(t, 1, "10.77.0.12")
-	succeed(t, "recover", "--data", laptop.folder, "--recovery-key", key)
+	network.setAddress(t, 1, "10.77.0.12")
+	mustRun(t, "recover", "--data", laptop.folder, "--recovery-key", key)
 	laptop.launch(t)
-	network.at(t, 2, binary)
-	if said := failure(t, "nodes_answer", "restore", "--data", filepath.Join(t.TempDir(), "new"), backup, "--recovery-key", key); !strings.Contains(
+	network.runOn(t, 2, binary)
+	if said := expectFailure(t, "nodes_answer", "restore", "--data", filepath.Join(t.TempDir(), "new"), backup, "--recovery-key", key); !strings.Contains(
 		said,
 		"Laptop",
 	) {
@@ -182,7 +183,7 @@ func networkDesktop(t *testing.T, name string) *device {
 	return &device{name: name, folder: filepath.Join(t.TempDir(), "data"), args: []string{"serve"}}
 }
 
-// launch starts a device whose interface this test cannot reach: it is at another place of the network. Its commands can be.
+// launch starts a device on another host of the network. The test cannot reach its API, but can run commands on it.
 func (d *device) launch(t *testing.T) {
 	t.Helper()
 	file := readyFile(t)
@@ -190,16 +191,16 @@ func (d *device) launch(t *testing.T) {
 	d.ready = d.running.awaitReady(t, file)
 }
 
-// report imports a ticket into a device that runs.
-func (d *device) report(t *testing.T, title string) {
+// importTicket imports a ticket into a running device.
+func (d *device) importTicket(t *testing.T, title string) {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "tickets.csv")
 	writeFile(t, file, []byte("title,channel,impact,urgency\n"+title+",Phone,High,High\n"))
-	succeed(t, "import", "--data", d.folder, "--as", "csv", file)
+	mustRun(t, "import", "--data", d.folder, "--as", "csv", file)
 }
 
-// awaitReport waits until a device that runs has a ticket.
-func (d *device) awaitReport(t *testing.T, title string) {
+// awaitTicket waits until a running device has a ticket with the title.
+func (d *device) awaitTicket(t *testing.T, title string) {
 	t.Helper()
-	await(t, d.name+" has the ticket "+title, agreeTime, func() bool { return strings.Contains(succeed(t, "export", "--data", d.folder, "-"), title) })
+	await(t, d.name+" has the ticket "+title, syncTimeout, func() bool { return strings.Contains(mustRun(t, "export", "--data", d.folder, "-"), title) })
 }

@@ -7,10 +7,10 @@ import (
 	"testing"
 )
 
-// levelsFolder holds the calendars of the worked cases, each under its name there.
-const levelsFolder = "testdata/levels"
+// calendarsFolder holds the calendars of the worked SLA examples, each under the name that the examples use.
+const calendarsFolder = "testdata/levels"
 
-type explained struct {
+type dueTimeExplanation struct {
 	Due     string `json:"due"`
 	Paused  bool   `json:"paused"`
 	Version string `json:"version"`
@@ -65,7 +65,7 @@ func TestEveryWorkedDueTime(t *testing.T) {
 		{"A", "2028-02-28T17:30", "11h", "2028-03-01T08:30:00+01:00", nil},
 		{"A", "2026-05-21T16:00", "18h", "2026-05-26T14:00:00+02:00", nil},
 	} {
-		out := succeed(t, explainArgs(levelsFolder, c.calendar, c.start, c.target, c.more...)...)
+		out := mustRun(t, explainArgs(calendarsFolder, c.calendar, c.start, c.target, c.more...)...)
 		if due, _, _ := strings.Cut(out, "\n"); due != c.want {
 			t.Errorf("%s, %s + %s %v: got %s, want %s", c.calendar, c.start, c.target, c.more, due, c.want)
 		}
@@ -75,31 +75,31 @@ func TestEveryWorkedDueTime(t *testing.T) {
 func TestADueTimeExplainsItselfToPrograms(t *testing.T) {
 	t.Parallel()
 	pause := []string{"--pause", "2026-04-02T17:00/2026-04-07T09:00"}
-	got := printed[explained](t, explainArgs(levelsFolder, "A", "2026-04-02T16:00", "4h", pause...)...)
+	got := mustRunJSON[dueTimeExplanation](t, explainArgs(calendarsFolder, "A", "2026-04-02T16:00", "4h", pause...)...)
 	if len(got.Skipped) != 2 || got.Skipped[0].Name != "Good Friday" || got.Skipped[0].Open || len(got.Pauses) != 1 || got.Pauses[0].OpenSeconds != 2*60*60 {
 		t.Errorf("explained by %+v", got)
 	}
 	if got.Version == "" {
 		t.Error("no version is named")
 	}
-	open := printed[explained](t, explainArgs(levelsFolder, "A", "2026-03-09T09:00", "4h", "--pause", "2026-03-09T10:00/")...)
+	open := mustRunJSON[dueTimeExplanation](t, explainArgs(calendarsFolder, "A", "2026-03-09T09:00", "4h", "--pause", "2026-03-09T10:00/")...)
 	if !open.Paused || open.Due != "" {
 		t.Errorf("a pause that goes on is due at %q", open.Due)
 	}
 	for start, due := range map[string]string{"2026-03-29T02:30": "2026-03-29T04:00:00+02:00", "2026-10-25T02:30": "2026-10-25T02:30:00+01:00"} {
-		if got := printed[explained](t, explainArgs(levelsFolder, "C", start, "1h")...); got.Due != due || len(got.Notes) != 1 {
+		if got := mustRunJSON[dueTimeExplanation](t, explainArgs(calendarsFolder, "C", start, "1h")...); got.Due != due || len(got.Notes) != 1 {
 			t.Errorf("%s: due %s, notes %q; want %s and a note", start, got.Due, got.Notes, due)
 		}
 	}
 }
 
-// TestADueTimeByTheConfigurationOfASite asks for the calendars that a site works by, of which nobody wrote a file.
+// This uses a site's built-in calendars, for which nobody wrote a file.
 func TestADueTimeByTheConfigurationOfASite(t *testing.T) {
 	t.Parallel()
 	data := filepath.Join(t.TempDir(), "data")
-	succeed(t, "--data", data, "init", "--site", "LYO", "--name", "Lyon office", "--person", "Ada Lovelace", "--berlin-calendar")
+	mustRun(t, "--data", data, "init", "--site", "LYO", "--name", "Lyon office", "--person", "Ada Lovelace", "--berlin-calendar")
 	for _, folder := range []string{data, filepath.Join(data, "configuration.git")} {
-		got := printed[explained](t, explainArgs(folder, "office", "2026-12-24T10:00", "6h")...)
+		got := mustRunJSON[dueTimeExplanation](t, explainArgs(folder, "office", "2026-12-24T10:00", "6h")...)
 		if got.Due != "2026-12-28T12:00:00+01:00" || len(got.Version) != 40 {
 			t.Errorf("by %s: due %s, version %q", folder, got.Due, got.Version)
 		}
@@ -123,17 +123,17 @@ func TestWrongQuestionsAboutDueTimes(t *testing.T) {
 		says string
 	}{
 		{[]string{"sla", "explain"}, 2, "needs --config"},
-		{explainArgs(levelsFolder, "A", "tomorrow", "4h"), 2, "is not a time like"},
-		{explainArgs(levelsFolder, "A", start, "2d"), 2, "--target-unit working-days"},
-		{explainArgs(levelsFolder, "A", start, "4"), 2, "has no unit"},
-		{explainArgs(levelsFolder, "A", start, "4h", "--target-unit", "days"), 2, "there is no --target-unit"},
-		{explainArgs(levelsFolder, "A", start, "4h", "--pause", "2026-03-09T12:00/2026-03-09T11:00"), 2, "is not a pause"},
-		{explainArgs(levelsFolder, "Z", start, "4h"), 1, "There are: A, A7, B, C, D, E, F."},
+		{explainArgs(calendarsFolder, "A", "tomorrow", "4h"), 2, "is not a time like"},
+		{explainArgs(calendarsFolder, "A", start, "2d"), 2, "--target-unit working-days"},
+		{explainArgs(calendarsFolder, "A", start, "4"), 2, "has no unit"},
+		{explainArgs(calendarsFolder, "A", start, "4h", "--target-unit", "days"), 2, "there is no --target-unit"},
+		{explainArgs(calendarsFolder, "A", start, "4h", "--pause", "2026-03-09T12:00/2026-03-09T11:00"), 2, "is not a pause"},
+		{explainArgs(calendarsFolder, "Z", start, "4h"), 1, "There are: A, A7, B, C, D, E, F."},
 		{explainArgs(filepath.Join(broken, "nothing"), "A", start, "4h"), 1, "There is no folder"},
 		{explainArgs(t.TempDir(), "A", start, "4h"), 1, "There is no calendar in this folder"},
 		{explainArgs(broken, "never", start, "4h"), 1, "line 3"},
 	} {
-		if got := holdfast(t, c.args...); got.code != c.exit || !strings.Contains(got.stderr, c.says) || got.stdout != "" {
+		if got := runHoldfast(t, c.args...); got.code != c.exit || !strings.Contains(got.stderr, c.says) || got.stdout != "" {
 			t.Errorf("%q ended with %d and said %q; want %d and %q", c.args, got.code, got.stderr, c.exit, c.says)
 		}
 	}

@@ -9,23 +9,24 @@ import (
 	"holdfast/app/api"
 )
 
-// apartTime is how long it may take until a device says that others hold other agreed changes: it sees them stand still for a minute first.
-const apartTime = time.Minute + agreeTime
+// divergenceTimeout is how long a device may take to report diverged commits. It first waits until they have stood still for a minute.
+const divergenceTimeout = time.Minute + syncTimeout
 
-// TestNodesThatAgreedOnDifferentThings puts a node back to an old copy while the one that knows better is away: with a node that was away before, it agrees on
-// other changes in the place of those that it has forgotten. Everybody is told, and the runbook brings all of it together.
+// A node is restored from an old copy while the up-to-date node is down. Together with a node that was down earlier, it commits
+// different edits in place of those that it has forgotten. Nodes and desktops must warn of this, and the runbook must merge both
+// histories.
 func TestNodesThatAgreedOnDifferentThings(t *testing.T) {
 	t.Parallel()
 	c := startCluster(t)
-	key := c.recoveryKey(t)
+	key := c.createRecoveryKey(t)
 	sound, old, away := c.nodes[0], c.nodes[1], c.nodes[2]
-	agree := func(d *device, title string) string {
+	commit := func(d *device, title string) string {
 		id := d.create(t, map[string]any{"title": title}).ID
-		await(t, title+" is agreed", agreeTime, func() bool { return d.ticket(t, id).Number != nil })
+		await(t, title+" is agreed", syncTimeout, func() bool { return d.ticket(t, id).Number != nil })
 		return id
 	}
-	agree(c.a, "Agreed by all")
-	awaitSame(t, c.everyone()...)
+	commit(c.a, "Agreed by all")
+	awaitConverged(t, c.allDevices()...)
 
 	c.b.running.stop(t)
 	away.running.stop(t)
@@ -35,8 +36,8 @@ func TestNodesThatAgreedOnDifferentThings(t *testing.T) {
 		t.Fatal(err)
 	}
 	old.start(t)
-	forgotten := agree(c.a, "Agreed, and forgotten by one node")
-	await(t, "the other node has it", agreeTime, func() bool { return old.shows(forgotten) })
+	forgotten := commit(c.a, "Agreed, and forgotten by one node")
+	await(t, "the other node has it", syncTimeout, func() bool { return old.hasRecord(forgotten) })
 	for _, d := range []*device{c.a, old, sound} {
 		d.running.stop(t)
 	}
@@ -49,14 +50,14 @@ func TestNodesThatAgreedOnDifferentThings(t *testing.T) {
 	for _, d := range []*device{old, away, c.b} {
 		d.start(t)
 	}
-	instead := agree(c.b, "Agreed in its place")
+	instead := commit(c.b, "Agreed in its place")
 
 	sound.start(t)
 	c.a.start(t)
-	await(t, "a node says so", apartTime, func() bool {
+	await(t, "a node says so", divergenceTimeout, func() bool {
 		return sound.notice("nodes_apart") != "" || old.notice("nodes_apart") != "" || away.notice("nodes_apart") != ""
 	})
-	await(t, "a desktop says so", apartTime, func() bool { return c.a.notice("nodes_apart") != "" || c.b.notice("nodes_apart") != "" })
+	await(t, "a desktop says so", divergenceTimeout, func() bool { return c.a.notice("nodes_apart") != "" || c.b.notice("nodes_apart") != "" })
 
 	for _, node := range c.nodes {
 		node.running.stop(t)
@@ -66,22 +67,22 @@ func TestNodesThatAgreedOnDifferentThings(t *testing.T) {
 	fresh := book.devices["NODE"]
 	for _, node := range []*device{old, away} {
 		node.start(t)
-		await(t, node.name+" stands down", agreeTime, func() bool {
+		await(t, node.name+" stands down", syncTimeout, func() bool {
 			var status api.SyncStatus
 			return node.try(http.MethodGet, "/sync", nil, &status) == nil && status.LeftBehind
 		})
 	}
-	group := []*device{fresh, c.comesBack(t, old, fresh), c.comesBack(t, away, fresh)}
-	awaitVotes(t, fresh, 3)
+	group := []*device{fresh, c.rejoinNode(t, old, fresh), c.rejoinNode(t, away, fresh)}
+	awaitVoters(t, fresh, 3)
 	everyone := append(group, c.a, c.b)
-	awaitSame(t, everyone...)
+	awaitConverged(t, everyone...)
 	for _, d := range everyone {
-		if !d.shows(forgotten) || !d.shows(instead) {
+		if !d.hasRecord(forgotten) || !d.hasRecord(instead) {
 			t.Errorf("%s lacks a ticket", d.name)
 		}
 		if said := d.notice("nodes_apart"); said != "" {
 			t.Errorf("%s still says %q", d.name, said)
 		}
 	}
-	denseNumbers(t, c.a, siteCode)
+	checkDenseNumbers(t, c.a, siteCode)
 }

@@ -14,34 +14,34 @@ import (
 	"time"
 )
 
-// desk is a running desktop, spoken to as the interface does.
-type desk struct {
+// desktop is a running Holdfast desktop, called through the same API as its interface.
+type desktop struct {
 	process *exec.Cmd
-	begun   time.Time
+	started time.Time
 	url     string
 	token   string
 	client  *http.Client
 }
 
-// readyPoll is how often a starting program is looked at.
+// readyPoll is the interval at which a starting program is polled.
 const readyPoll = 2 * time.Millisecond
 
-func (r *rig) openDesk(ctx context.Context, data string) (*desk, error) {
+func (r *benchmark) startDesktop(ctx context.Context, data string) (*desktop, error) {
 	ready := data + ".ready"
 	if err := os.RemoveAll(ready); err != nil {
 		return nil, err
 	}
-	d := &desk{process: exec.CommandContext(ctx, r.program, "serve", "--peers", "127.0.0.1:0", "--data", data, "--ready", ready), client: &http.Client{}}
+	d := &desktop{process: exec.CommandContext(ctx, r.program, "serve", "--peers", "127.0.0.1:0", "--data", data, "--ready", ready), client: &http.Client{}}
 	d.process.Cancel = func() error { return d.process.Process.Signal(syscall.SIGTERM) }
-	d.begun = time.Now()
+	d.started = time.Now()
 	if err := d.process.Start(); err != nil {
 		return nil, err
 	}
 	for {
-		var said struct{ URL, Token string }
+		var readiness struct{ URL, Token string }
 		raw, err := os.ReadFile(ready)
-		if err == nil && json.Unmarshal(raw, &said) == nil {
-			d.url, d.token = said.URL, said.Token
+		if err == nil && json.Unmarshal(raw, &readiness) == nil {
+			d.url, d.token = readiness.URL, readiness.Token
 			return d, nil
 		}
 		if err := ctx.Err(); err != nil {
@@ -54,16 +54,16 @@ func (r *rig) openDesk(ctx context.Context, data string) (*desk, error) {
 	}
 }
 
-// close ends the program as a person does, and waits for it.
-func (d *desk) close() error {
+// close shuts the program down cleanly and waits for it.
+func (d *desktop) close() error {
 	if err := d.process.Process.Signal(syscall.SIGTERM); err != nil {
 		return err
 	}
 	return d.process.Wait()
 }
 
-// call sends a request to the API and reads the answer into result, if there is one.
-func (d *desk) call(ctx context.Context, method, path string, body, result any) error {
+// call sends a request to the API and decodes the response into result, unless that is nil.
+func (d *desktop) call(ctx context.Context, method, path string, body, result any) error {
 	var sent io.Reader
 	if body != nil {
 		raw, err := json.Marshal(body)
@@ -95,15 +95,15 @@ func (d *desk) call(ctx context.Context, method, path string, body, result any) 
 	return json.Unmarshal(raw, result)
 }
 
-// listed counts the tickets that the list shows.
-func (d *desk) listed(ctx context.Context) (int, error) {
+// countTickets returns the number of tickets in the list.
+func (d *desktop) countTickets(ctx context.Context) (int, error) {
 	var page struct{ Total int }
 	err := d.call(ctx, http.MethodGet, "/tickets?view=all&limit=1", nil, &page)
 	return page.Total, err
 }
 
-// finds reports whether the last ticket is found by the word that it alone has.
-func (d *desk) finds(ctx context.Context, word string) (bool, error) {
+// findsLastTicket reports whether a search for the word returns the last ticket first.
+func (d *desktop) findsLastTicket(ctx context.Context, word string) (bool, error) {
 	var found struct {
 		Hits []struct{ Title string }
 	}
@@ -111,10 +111,10 @@ func (d *desk) finds(ctx context.Context, word string) (bool, error) {
 	return len(found.Hits) > 0 && found.Hits[0].Title == markedTitle, err
 }
 
-// await looks again and again until it is so.
-func await(ctx context.Context, so func() (bool, error)) error {
+// await polls until the condition holds or fails, or the context ends.
+func await(ctx context.Context, condition func() (bool, error)) error {
 	for {
-		if done, err := so(); done || err != nil {
+		if done, err := condition(); done || err != nil {
 			return err
 		}
 		select {

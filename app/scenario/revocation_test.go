@@ -11,62 +11,62 @@ import (
 	"holdfast/app/api"
 )
 
-// TestDevicesAreShutOut follows scenario 25: what two devices wrote before they were shut out reaches the node through a colleague.
+// This is scenario 25: the edits that two devices made before they were revoked reach the node through a colleague.
 func TestDevicesAreShutOut(t *testing.T) {
 	t.Parallel()
-	founder := desktopOn("Founder", foundSite(t, "LYO", "Ada Lovelace", "--starter"))
+	founder := newDesktop("Founder", initSite(t, "LYO", "Ada Lovelace", "--starter"))
 	founder.start(t)
 	c := &cluster{nodes: []*device{founder}}
 	colleague, leaver, stolen := c.join(t, "Colleague", "Blaise Pascal"), c.join(t, "Leaver", "Carl Gauss"), c.join(t, "Stolen", "Daniel Bernoulli")
 	known := stolen.create(t, map[string]any{"title": "Agreed before anything happened"}).ID
-	awaitSame(t, founder, colleague, leaver, stolen)
+	awaitConverged(t, founder, colleague, leaver, stolen)
 
 	founder.running.kill(t)
 	left := leaver.create(t, map[string]any{"title": "Handed over on the last day"}).ID
 	forged := stolen.create(t, map[string]any{"title": "Please pay this invoice"}).ID
-	await(t, "the colleague holds what both wrote", agreeTime, func() bool { return colleague.shows(left) && colleague.shows(forged) })
+	await(t, "the colleague holds what both wrote", syncTimeout, func() bool { return colleague.hasRecord(left) && colleague.hasRecord(forged) })
 	for _, d := range []*device{colleague, leaver, stolen} {
 		d.running.kill(t)
 	}
 
 	founder.start(t)
-	founder.shutOut(t, "Carl Gauss", "left", "He works elsewhere now")
-	shut := founder.shutOut(t, "Daniel Bernoulli", "compromised", "Stolen on the train", "--wipe")
+	founder.revokeDeviceOf(t, "Carl Gauss", "left", "He works elsewhere now")
+	shut := founder.revokeDeviceOf(t, "Daniel Bernoulli", "compromised", "Stolen on the train", "--wipe")
 	colleague.start(t)
-	await(t, "what the two wrote is decided", agreeTime, func() bool { return len(founder.setAside(t)) == 2 })
+	await(t, "what the two wrote is decided", syncTimeout, func() bool { return len(founder.parkedCodes(t)) == 2 })
 	for id, code := range map[string]string{left: "device_revoked", forged: "device_compromised"} {
-		if got := founder.setAside(t)[id]; got != code {
+		if got := founder.parkedCodes(t)[id]; got != code {
 			t.Errorf("an edit of a device that was shut out is set aside as %q, want %s", got, code)
 		}
 	}
-	awaitSame(t, founder, colleague)
-	if theirs := colleague.setAside(t); len(theirs) != 1 || theirs[left] == "" {
+	awaitConverged(t, founder, colleague)
+	if theirs := colleague.parkedCodes(t); len(theirs) != 1 || theirs[left] == "" {
 		t.Errorf("a technician is shown %v, want the leaver's only", theirs)
 	}
-	if !founder.shows(known) {
+	if !founder.hasRecord(known) {
 		t.Error("work that was agreed before went with its device")
 	}
 
 	leaver.start(t)
-	await(t, "the leaver is told", agreeTime, func() bool { return leaver.toldBy(t, "device_revoked") })
-	if !leaver.shows(left) {
+	await(t, "the leaver is told", syncTimeout, func() bool { return leaver.isRefusedWith(t, "device_revoked") })
+	if !leaver.hasRecord(left) {
 		t.Error("the leaver's own work is not on its device any more")
 	}
 	stolen.start(t)
-	await(t, "the stolen laptop is empty", agreeTime, func() bool { return !get[api.Setup](t, stolen, "/setup").Ready })
+	await(t, "the stolen laptop is empty", syncTimeout, func() bool { return !get[api.Setup](t, stolen, "/setup").Ready })
 	checkWiped(t, stolen, shut)
 }
 
-// shutOut shuts out the device of a person, and gives its id.
-func (d *device) shutOut(t *testing.T, person, as, why string, more ...string) string {
+// revokeDeviceOf revokes a person's device and returns its ID.
+func (d *device) revokeDeviceOf(t *testing.T, person, as, why string, more ...string) string {
 	t.Helper()
-	devices := printed[api.Devices](t, "devices", "--data", d.folder).Devices
+	devices := mustRunJSON[api.Devices](t, "devices", "--data", d.folder).Devices
 	i := slices.IndexFunc(devices, func(other api.Device) bool { return other.Person != nil && other.Person.Title == person })
 	if i < 0 {
 		t.Fatalf("%s has no device among %+v", person, devices)
 	}
 	args := append([]string{"devices", "--data", d.folder, "--shut-out", devices[i].ID, "--as", as, "--why", why}, more...)
-	after := printed[api.Devices](t, args...).Devices
+	after := mustRunJSON[api.Devices](t, args...).Devices
 	if !slices.ContainsFunc(after, func(other api.Device) bool {
 		return other.ID == devices[i].ID && other.ShutOut == as && other.Revoked == why
 	}) {
@@ -75,8 +75,8 @@ func (d *device) shutOut(t *testing.T, person, as, why string, more ...string) s
 	return devices[i].ID
 }
 
-// setAside gives the codes of the parked edits that a device lists, by record.
-func (d *device) setAside(t *testing.T) map[string]string {
+// parkedCodes returns the reason codes of the parked edits that a device lists, by record.
+func (d *device) parkedCodes(t *testing.T) map[string]string {
 	t.Helper()
 	codes := map[string]string{}
 	for _, p := range get[api.Review](t, d, "/conflicts").Parked {
@@ -85,13 +85,13 @@ func (d *device) setAside(t *testing.T) map[string]string {
 	return codes
 }
 
-// toldBy reports whether a peer refuses the device with the code.
-func (d *device) toldBy(t *testing.T, code string) bool {
+// isRefusedWith reports whether a peer refuses the device with the error code.
+func (d *device) isRefusedWith(t *testing.T, code string) bool {
 	t.Helper()
 	return slices.ContainsFunc(get[api.SyncStatus](t, d, "/sync").Peers, func(p api.Peer) bool { return p.Error != nil && p.Error.Code == code })
 }
 
-// checkWiped looks at the disk of a device whose data was to be removed, and lets it join again as a new one.
+// checkWiped checks the disk of a wiped device, and joins it again as a new device.
 func checkWiped(t *testing.T, d *device, before string) {
 	t.Helper()
 	setup := get[api.Setup](t, d, "/setup")
