@@ -31,28 +31,28 @@ func run() int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	go heap.KeepTight(ctx)
-	return command.Execute(ctx, command.Program{Version: version, Stdout: os.Stdout, Stderr: os.Stderr, Keyring: vault.System{}, Crash: crashOutput,
-		Window: window, GiveWay: desktop.LetForeground, Tell: desktop.Tell}, os.Args[1:])
+	return command.Execute(ctx, command.Program{Version: version, Stdout: os.Stdout, Stderr: os.Stderr, Keyring: vault.System{}, Crash: setCrashOutput,
+		Window: runWindow, GiveWay: desktop.AllowForeground, Tell: desktop.ShowError}, os.Args[1:])
 }
 
-// crashOutput has the runtime write how it ends the program to a file as well.
-func crashOutput(file *os.File) error { return debug.SetCrashOutput(file, debug.CrashOptions{}) }
+// setCrashOutput makes the runtime also write crash reports to a file.
+func setCrashOutput(file *os.File) error { return debug.SetCrashOutput(file, debug.CrashOptions{}) }
 
-// window runs the desktop on a data folder until its window is closed.
-func window(ctx context.Context, w command.WindowWish) (err error) {
-	p, err := program.Open(ctx, program.Config{Data: w.Data, Version: version, Keys: w.Keys, Ask: w.Ready == "", Crash: crashOutput, Log: w.Log})
+// runWindow runs the desktop application on a data folder until its window is closed.
+func runWindow(ctx context.Context, w command.WindowWish) (err error) {
+	p, err := program.Open(ctx, program.Config{Data: w.Data, Version: version, Keys: w.Keys, Ask: w.Ready == "", Crash: setCrashOutput, Log: w.Log})
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, p.Close()) }()
-	again := make(chan struct{}, 1)
-	wanted := &desktop.Wanted{}
-	wanted.Set(w.Screen)
+	activate := make(chan struct{}, 1)
+	pendingLink := &desktop.PendingLink{}
+	pendingLink.Set(w.Screen)
 	show := func(screen string) {
-		wanted.Set(screen)
+		pendingLink.Set(screen)
 		select {
-		case again <- struct{}{}:
-		default: // it is about to come already
+		case activate <- struct{}{}:
+		default: // an activation is already pending
 		}
 	}
 	control, err := browser.ServeControl(p.DataFolder(), browser.WithWindow(p.Handler(), show), w.Log)
@@ -66,13 +66,13 @@ func window(ctx context.Context, w command.WindowWish) (err error) {
 		Handler: browser.Interface(
 			p.Handler(),
 			frontend.Assets(),
-		), Prefs: p.Prefs(), Changes: changed(watching, p.Changes(watching)),
-		Again: again, Wanted: wanted, ReadyFile: w.Ready, Log: w.Log, Language: w.Language,
+		), Prefs: p.Prefs(), Changes: forwardChanges(watching, p.Changes(watching)),
+		Activate: activate, PendingLink: pendingLink, ReadyFile: w.Ready, Log: w.Log, Language: w.Language,
 	})
 }
 
-// changed gives the API's change events to the window until ctx ends.
-func changed(ctx context.Context, events <-chan api.ChangeEvent) <-chan desktop.Changed {
+// forwardChanges converts the API's change events for the window until ctx ends.
+func forwardChanges(ctx context.Context, events <-chan api.ChangeEvent) <-chan desktop.Changed {
 	out := make(chan desktop.Changed)
 	go func() {
 		defer close(out)

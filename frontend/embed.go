@@ -1,4 +1,4 @@
-// Package frontend carries the built user interface inside the program.
+// Package frontend embeds the built user interface in the program.
 package frontend
 
 import (
@@ -13,27 +13,27 @@ import (
 var files embed.FS
 
 const (
-	built   = "dist"
-	missing = "dist-missing"
+	builtFolder       = "dist"
+	placeholderFolder = "dist-missing"
 )
 
-// Assets gives the files of the user interface with index.html at their root. Without a frontend build that is one page
-// which says how to build it.
+// Assets returns the files of the user interface, with index.html at their root. Without a frontend build, that is a single page that
+// explains how to build it.
 func Assets() fs.FS {
-	folder := missing
-	if Built() {
-		folder = built
+	folder := placeholderFolder
+	if IsBuilt() {
+		folder = builtFolder
 	}
 	sub, err := fs.Sub(files, folder)
 	if err != nil {
-		panic(err) // only an invalid path, and both are constants
+		panic(err) // only for an invalid path, and both are constants
 	}
 	return sub
 }
 
-// Built reports whether the program carries a built user interface.
-func Built() bool {
-	_, err := fs.Stat(files, built+"/index.html")
+// IsBuilt reports whether the program contains a built user interface.
+func IsBuilt() bool {
+	_, err := fs.Stat(files, builtFolder+"/index.html")
 	return err == nil
 }
 

@@ -20,31 +20,33 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// Control serves the API to commands of the same person, through a socket that only they can open.
+// Control serves the API to commands, through a socket that only the same user can open.
 type Control struct {
 	server  *http.Server
 	stop    context.CancelFunc
 	serving sync.WaitGroup
 }
 
-// socketBytesMax is how long a socket's path may be: the system's sun_path has 104 bytes where it is shortest.
+// socketBytesMax limits the length of a socket's path. The shortest sun_path on supported systems has 104 bytes.
 const socketBytesMax = 100
 
-// socketPath gives the socket of a data folder: inside it, or, where that path is too long, under the folder's hash in a private temporary folder.
+// socketPath returns the path of a data folder's socket. It is inside the folder or, if that path is too long, in a private temporary
+// folder named after the path's hash.
 func socketPath(folder string) (string, error) {
-	whole, err := filepath.Abs(folder)
+	absolute, err := filepath.Abs(folder)
 	if err != nil {
 		return "", err
 	}
-	if inside := filepath.Join(whole, "control.sock"); len(inside) <= socketBytesMax {
+	if inside := filepath.Join(absolute, "control.sock"); len(inside) <= socketBytesMax {
 		return inside, nil
 	}
-	sum := sha256.Sum256([]byte(whole))
+	sum := sha256.Sum256([]byte(absolute))
 	private := filepath.Join(os.TempDir(), "holdfast-"+hex.EncodeToString(sum[:8]))
 	return filepath.Join(private, "control.sock"), os.MkdirAll(private, 0o700)
 }
 
-// ServeControl starts serving commands for a data folder; where the socket cannot be made, none reach it and the log says why. The caller holds the folder's lock, so a socket that lies there is left over.
+// ServeControl starts serving commands for a data folder. If the socket cannot be created, it logs why and succeeds without serving.
+// The caller holds the folder's lock, so an existing socket is stale and is removed.
 func ServeControl(folder string, handler http.Handler, log *slog.Logger) (*Control, error) {
 	const op = "browser.ServeControl"
 	path, err := socketPath(folder)
@@ -55,7 +57,7 @@ func ServeControl(folder string, handler http.Handler, log *slog.Logger) (*Contr
 		return nil, fault.Wrap(err, fault.ReadOnly, op, "The data folder cannot be written. Check its permissions.")
 	}
 	listener, err := net.Listen("unix", path)
-	if err != nil { // some systems and disks have no such sockets, and people work all the same
+	if err != nil { // some systems and file systems have no Unix sockets; the application still works without
 		log.Warn("commands cannot reach this Holdfast while it runs: its socket could not be made in the data folder", "error", err)
 		return &Control{}, nil
 	}
@@ -68,11 +70,11 @@ func ServeControl(folder string, handler http.Handler, log *slog.Logger) (*Contr
 	return c, nil
 }
 
-// showPath is where a data folder's socket is asked to bring the window to the front. It is no operation of the API: nobody else has such a window.
+// showPath is the path on the control socket that brings the window to the front. It is not part of the API.
 const showPath = "/window/show"
 
-// WithWindow lets whoever starts the program once more have the window shown that is open already. show is told the path of the screen that
-// is wanted, or "".
+// WithWindow adds the route through which a second start of the program asks for the open window. show receives the path of the
+// requested screen, or "".
 func WithWindow(commands http.Handler, show func(screen string)) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path != showPath || r.Method != http.MethodPost {
@@ -84,27 +86,28 @@ func WithWindow(commands http.Handler, show func(screen string)) http.Handler {
 	})
 }
 
-// addressPath is where a data folder's socket tells the address of the page in a browser.
+// addressPath is the path on the control socket that returns the URL for browsers.
 const addressPath = "/browser/address"
 
-// WithAddress lets whoever starts the program once more learn where its page is open.
+// WithAddress adds the route through which a second start of the program learns the URL for browsers.
 func WithAddress(commands http.Handler, url string) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path != addressPath || r.Method != http.MethodGet {
 			commands.ServeHTTP(w, r)
 			return
 		}
-		// The client may be gone; there is nobody else to tell.
+		// A failure means that the client has disconnected.
 		_, _ = io.WriteString(w, url)
 	})
 }
 
-// addressBytesMax bounds what is read of an address.
+// addressBytesMax limits how much of the URL is read.
 const addressBytesMax = 1 << 10
 
-// RunningAddress gives where the page of the Holdfast that runs on a data folder is open; "" where none runs, or none in a browser.
+// RunningAddress returns the browser URL of the Holdfast that is running on a data folder. It returns "" if none is running or it
+// serves no browser.
 func RunningAddress(ctx context.Context, folder string) string {
-	way, running := DialControl(ctx, folder)
+	transport, running := DialControl(ctx, folder)
 	if !running {
 		return ""
 	}
@@ -112,7 +115,7 @@ func RunningAddress(ctx context.Context, folder string) string {
 	if err != nil {
 		return ""
 	}
-	client := &http.Client{Transport: way, Timeout: showTime}
+	client := &http.Client{Transport: transport, Timeout: controlTimeout}
 	defer client.CloseIdleConnections()
 	response, err := client.Do(request)
 	if err != nil {
@@ -126,14 +129,14 @@ func RunningAddress(ctx context.Context, folder string) string {
 	return string(url)
 }
 
-// showTime bounds how long a running program may take to say that it shows its window.
-const showTime = 10 * time.Second
+// controlTimeout limits how long the running program may take to respond.
+const controlTimeout = 10 * time.Second
 
-// ShowRunning has the Holdfast that runs on a data folder show its window, on the screen with a path unless that is "". It is false where none runs; one that
-// has no window is a fault.
+// ShowRunning asks the Holdfast that is running on a data folder to show its window, on the given screen unless that is "". It returns
+// false if none is running, and an error if the running one has no window or does not respond.
 func ShowRunning(ctx context.Context, folder, screen string) (running bool, err error) {
 	const op = "browser.ShowRunning"
-	way, running := DialControl(ctx, folder)
+	transport, running := DialControl(ctx, folder)
 	if !running {
 		return false, nil
 	}
@@ -141,7 +144,7 @@ func ShowRunning(ctx context.Context, folder, screen string) (running bool, err 
 	if err != nil {
 		return true, err
 	}
-	client := &http.Client{Transport: way, Timeout: showTime}
+	client := &http.Client{Transport: transport, Timeout: controlTimeout}
 	defer client.CloseIdleConnections()
 	response, err := client.Do(request)
 	if err != nil {
@@ -163,17 +166,18 @@ func ShowRunning(ctx context.Context, folder, screen string) (running bool, err 
 	return true, nil
 }
 
-// Close ends serving and removes the socket.
+// Close stops serving and removes the socket.
 func (c *Control) Close() error {
 	if c.server == nil {
 		return nil
 	}
-	err := shut(c.server, c.stop)
+	err := shutdown(c.server, c.stop)
 	c.serving.Wait()
 	return err
 }
 
-// DialControl gives a way to the Holdfast that runs on a data folder; false when none does. URLs' hosts are ignored.
+// DialControl returns a transport to the Holdfast that is running on a data folder, or false if none is. The transport ignores the host
+// in URLs.
 func DialControl(ctx context.Context, folder string) (http.RoundTripper, bool) {
 	path, err := socketPath(folder)
 	if err != nil {

@@ -17,24 +17,24 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// HostConfig says where to serve and what.
+// HostConfig says where a Host listens and what it serves.
 type HostConfig struct {
-	Address  string       // on 127.0.0.1; port 0 is any free one
-	Handler  http.Handler // from Interface
-	Random   io.Reader    // for the token; nil is crypto/rand
-	Log      *slog.Logger
-	Patience time.Duration // how long somebody without the token is waited for; 0: strangerTime
+	Address     string       // on 127.0.0.1; port 0 chooses a free one
+	Handler     http.Handler // from Interface
+	Random      io.Reader    // for the token; nil is crypto/rand
+	Log         *slog.Logger
+	ReadTimeout time.Duration // how long an unauthenticated client may take to send its request; zero means defaultReadTimeout
 }
 
 const (
-	// strangerTime bounds how long a request's head may take, and what follows a request that was refused.
-	strangerTime = 10 * time.Second
-	// idleTime is how long a connection may wait for its next request, headBytesMax bounds a request's head.
-	idleTime     = 2 * time.Minute
-	headBytesMax = 64 << 10
+	// defaultReadTimeout limits how long a request's header, and the rest of a refused request, may take to arrive.
+	defaultReadTimeout = 10 * time.Second
+	// idleTimeout is how long a connection may wait for its next request. headerBytesMax limits a request's header.
+	idleTimeout    = 2 * time.Minute
+	headerBytesMax = 64 << 10
 )
 
-// Host serves a handler on 127.0.0.1 to whoever has the token.
+// Host serves a handler on 127.0.0.1 to clients that have the token.
 type Host struct {
 	server   *http.Server
 	listener net.Listener
@@ -43,7 +43,7 @@ type Host struct {
 	stop     context.CancelFunc
 }
 
-// Serve starts serving. Close ends it.
+// Serve starts serving, until Close is called.
 func Serve(c HostConfig) (*Host, error) {
 	const op = "browser.Serve"
 	host, _, err := net.SplitHostPort(c.Address)
@@ -67,12 +67,12 @@ func Serve(c HostConfig) (*Host, error) {
 		return nil, errors.Join(err, listener.Close())
 	}
 	_, port, _ := net.SplitHostPort(listener.Addr().String())
-	if c.Patience == 0 {
-		c.Patience = strangerTime
+	if c.ReadTimeout == 0 {
+		c.ReadTimeout = defaultReadTimeout
 	}
 	h := &Host{listener: listener, token: token}
-	h.server, h.stop = newServer(&guard{token: token, port: port, next: c.Handler, patience: c.Patience}, c.Log)
-	h.server.ReadHeaderTimeout = c.Patience
+	h.server, h.stop = newServer(&authGuard{token: token, port: port, next: c.Handler, readTimeout: c.ReadTimeout}, c.Log)
+	h.server.ReadHeaderTimeout = c.ReadTimeout
 	h.serving.Go(func() { serve(h.server, listener, c.Log) })
 	return h, nil
 }
@@ -88,11 +88,11 @@ func newToken(random io.Reader) (string, error) {
 	return base64.RawURLEncoding.EncodeToString(raw[:]), nil
 }
 
-// newServer makes a server whose requests end with the returned function, so that open event streams do not hold up its end.
+// newServer returns a server and a function that cancels all its requests, so that open event streams do not delay shutdown.
 func newServer(handler http.Handler, log *slog.Logger) (*http.Server, context.CancelFunc) {
 	ctx, stop := context.WithCancel(context.Background())
 	return &http.Server{
-		Handler: handler, ReadHeaderTimeout: strangerTime, IdleTimeout: idleTime, MaxHeaderBytes: headBytesMax, ErrorLog: slog.NewLogLogger(log.Handler(), slog.LevelWarn),
+		Handler: handler, ReadHeaderTimeout: defaultReadTimeout, IdleTimeout: idleTimeout, MaxHeaderBytes: headerBytesMax, ErrorLog: slog.NewLogLogger(log.Handler(), slog.LevelWarn),
 		BaseContext: func(net.Listener) context.Context { return ctx },
 	}, stop
 }
@@ -103,30 +103,30 @@ func serve(server *http.Server, listener net.Listener, log *slog.Logger) {
 	}
 }
 
-// URL gives the address to open, the token in it.
+// URL returns the address to open in a browser, including the token.
 func (h *Host) URL() string { return h.Origin() + "/?token=" + h.token }
 
-// Origin gives the address without the token.
+// Origin returns the address without the token.
 func (h *Host) Origin() string {
 	return "http://" + strings.Replace(h.listener.Addr().String(), "[::1]", "localhost", 1)
 }
 
-// Token gives what a script shows as "Authorization: Bearer".
+// Token returns the token that scripts send as "Authorization: Bearer".
 func (h *Host) Token() string { return h.token }
 
-// shutdownTime bounds how long Close waits for requests that are under way.
-const shutdownTime = 5 * time.Second
+// shutdownTimeout limits how long Close waits for requests in progress.
+const shutdownTimeout = 5 * time.Second
 
-// Close ends serving, open streams included.
+// Close stops serving and ends open streams.
 func (h *Host) Close() error {
-	err := shut(h.server, h.stop)
+	err := shutdown(h.server, h.stop)
 	h.serving.Wait()
 	return err
 }
 
-func shut(server *http.Server, stop context.CancelFunc) error {
+func shutdown(server *http.Server, stop context.CancelFunc) error {
 	stop()
-	ctx, cancel := context.WithTimeout(context.Background(), shutdownTime)
+	ctx, cancel := context.WithTimeout(context.Background(), shutdownTimeout)
 	defer cancel()
 	return server.Shutdown(ctx)
 }

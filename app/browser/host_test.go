@@ -15,13 +15,13 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-func quiet() *slog.Logger { return slog.New(slog.DiscardHandler) }
+func discardLogger() *slog.Logger { return slog.New(slog.DiscardHandler) }
 
 func serve(t *testing.T) *browser.Host {
 	t.Helper()
 	operations := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { _, _ = io.WriteString(w, "operation "+r.URL.Path) })
 	files := fstest.MapFS{"index.html": {Data: []byte("the interface")}, "assets/app.js": {Data: []byte("code")}}
-	host, err := browser.Serve(browser.HostConfig{Address: "127.0.0.1:0", Handler: browser.Interface(operations, files), Log: quiet()})
+	host, err := browser.Serve(browser.HostConfig{Address: "127.0.0.1:0", Handler: browser.Interface(operations, files), Log: discardLogger()})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -33,7 +33,7 @@ func serve(t *testing.T) *browser.Host {
 	return host
 }
 
-// get gives the status and body of a request with changes made to it.
+// get returns the status and body of a GET request, which change may modify first.
 func get(t *testing.T, url string, change func(*http.Request)) (int, string) {
 	t.Helper()
 	request, err := http.NewRequestWithContext(t.Context(), http.MethodGet, url, nil)
@@ -87,7 +87,7 @@ func TestOnlyTheTokensHolderGetsIn(t *testing.T) {
 	}
 }
 
-// Somebody with an old bookmark reads a page in their language; programs get what they can tell apart.
+// A person with an old bookmark gets a page in their language, and a program gets an error code.
 func TestAStrangerIsToldWhereToGo(t *testing.T) {
 	host := serve(t)
 	for _, c := range []struct{ path, accept, language, want string }{
@@ -112,7 +112,7 @@ func TestASecondStartLearnsTheAddress(t *testing.T) {
 		t.Errorf("nothing runs, and yet its address is %s", url)
 	}
 	host := serve(t)
-	control, err := browser.ServeControl(folder, browser.WithAddress(http.NotFoundHandler(), host.URL()), quiet())
+	control, err := browser.ServeControl(folder, browser.WithAddress(http.NotFoundHandler(), host.URL()), discardLogger())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -124,7 +124,7 @@ func TestASecondStartLearnsTheAddress(t *testing.T) {
 	}
 }
 
-// A browser keeps the cookies of this computer's address for all its ports.
+// Browsers share a host's cookies across all its ports.
 func TestTwoHoldfastsShareABrowser(t *testing.T) {
 	jar, err := cookiejar.New(nil)
 	if err != nil {
@@ -160,7 +160,7 @@ func TestPlacesOfTheInterfaceAndOperations(t *testing.T) {
 
 func TestPortInUseIsSaidPlainly(t *testing.T) {
 	host := serve(t)
-	_, err := browser.Serve(browser.HostConfig{Address: strings.TrimPrefix(host.Origin(), "http://"), Handler: http.NotFoundHandler(), Log: quiet()})
+	_, err := browser.Serve(browser.HostConfig{Address: strings.TrimPrefix(host.Origin(), "http://"), Handler: http.NotFoundHandler(), Log: discardLogger()})
 	if !fault.Is(err, fault.PortInUse) {
 		t.Errorf("got %v, want %s", err, fault.PortInUse)
 	}
@@ -168,7 +168,7 @@ func TestPortInUseIsSaidPlainly(t *testing.T) {
 
 func TestOnlyThisComputerIsServed(t *testing.T) {
 	for _, address := range []string{"0.0.0.0:0", ":0", "example.org:80", "7400"} {
-		if _, err := browser.Serve(browser.HostConfig{Address: address, Handler: http.NotFoundHandler(), Log: quiet()}); !fault.Is(err, fault.Invalid) {
+		if _, err := browser.Serve(browser.HostConfig{Address: address, Handler: http.NotFoundHandler(), Log: discardLogger()}); !fault.Is(err, fault.Invalid) {
 			t.Errorf("%s: got %v, want %s", address, err, fault.Invalid)
 		}
 	}
@@ -179,15 +179,15 @@ func TestCommandsReachTheProgramThroughItsFolder(t *testing.T) {
 	if _, running := browser.DialControl(t.Context(), folder); running {
 		t.Fatal("nothing runs, and yet it answers")
 	}
-	control, err := browser.ServeControl(folder, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "here") }), quiet())
+	control, err := browser.ServeControl(folder, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "here") }), discardLogger())
 	if err != nil {
 		t.Fatal(err)
 	}
-	way, running := browser.DialControl(t.Context(), folder)
+	transport, running := browser.DialControl(t.Context(), folder)
 	if !running {
 		t.Fatal("it runs and does not answer")
 	}
-	client := &http.Client{Transport: way}
+	client := &http.Client{Transport: transport}
 	response, err := client.Get("http://holdfast/api/v1/setup")
 	if err != nil {
 		t.Fatal(err)
@@ -206,7 +206,7 @@ func TestCommandsReachTheProgramThroughItsFolder(t *testing.T) {
 }
 
 func TestWhereNoSocketCanBeMadePeopleWorkAllTheSame(t *testing.T) {
-	control, err := browser.ServeControl(filepath.Join(t.TempDir(), "gone"), http.NotFoundHandler(), quiet())
+	control, err := browser.ServeControl(filepath.Join(t.TempDir(), "gone"), http.NotFoundHandler(), discardLogger())
 	if err != nil {
 		t.Fatal(err)
 	}

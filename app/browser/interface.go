@@ -1,5 +1,5 @@
-// Package browser serves the interface and the API over HTTP on this machine: to a browser that holds the token, and to commands through a
-// socket in the data folder.
+// Package browser serves the user interface and the API over HTTP on this computer: to a browser that has the token, and to commands
+// through a socket in the data folder.
 package browser
 
 import (
@@ -11,11 +11,13 @@ import (
 	"holdfast/app/api"
 )
 
-// policy lets pages load from this program only. Styles are set in place by the interface's components; labels are read by WebAssembly.
-const policy = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; img-src 'self' data: blob:; style-src 'self' 'unsafe-inline'; " +
+// contentSecurityPolicy lets pages load only from this program. The interface's components need inline styles, and scanning labels
+// needs WebAssembly.
+const contentSecurityPolicy = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; img-src 'self' data: blob:; style-src 'self' 'unsafe-inline'; " +
 	"font-src 'self' data:; object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'"
 
-// Interface serves the API below api.Base and the files of the interface elsewhere; paths that are no file are the interface's own places.
+// Interface serves the API below api.Base and the interface's files elsewhere. A path that is not a file is a client-side route and
+// gets index.html.
 func Interface(operations http.Handler, files fs.FS) http.Handler {
 	static := http.FileServerFS(files)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -24,7 +26,7 @@ func Interface(operations http.Handler, files fs.FS) http.Handler {
 			return
 		}
 		head := w.Header()
-		head.Set("Content-Security-Policy", policy)
+		head.Set("Content-Security-Policy", contentSecurityPolicy)
 		head.Set("X-Content-Type-Options", "nosniff")
 		head.Set("Referrer-Policy", "no-referrer")
 		name := strings.TrimPrefix(path.Clean(r.URL.Path), "/")

@@ -1,4 +1,5 @@
-// Package bundles writes and reads bundles for the API: files come in piece by piece, work goes on in the background with progress, and can be cancelled.
+// Package bundles exports and imports offline bundles for the API. Files are uploaded in chunks, and the work runs in background jobs
+// that report progress and can be cancelled.
 package bundles
 
 import (
@@ -20,31 +21,31 @@ import (
 	"holdfast/sync/bundle"
 )
 
-// Config is what bundles need.
+// Config holds the dependencies of Bundles.
 type Config struct {
-	Dir    string // parts that wait for others stay in it over restarts; the rest is emptied at start
+	Dir    string // the working folder; parts of incomplete bundles survive restarts, everything else is deleted at start
 	Bundle bundle.Config
-	// Before is called before a bundle is written: it notes where the devices stand that are in touch now.
+	// BeforeExport is called before a bundle is written. It records the progress of the devices that are connected.
 	Before func(ctx context.Context)
-	// Device and Person name what people know; Person gives nil for nobody.
+	// Device and Person look up display names. Person returns nil for an unknown id.
 	Device func(id record.DeviceID) string
 	Person func(id record.ID) *api.Ref
 	Log    *slog.Logger
 }
 
-// Bundles are the bundles of this run of the program. Close cancels them and waits.
+// Bundles manages the bundle jobs of this process. Close cancels them and waits.
 type Bundles struct {
 	config  Config
 	inbox   *bundle.Inbox
 	ctx     context.Context
 	stop    context.CancelFunc
 	running sync.WaitGroup
-	reading sync.Mutex // one reading at a time
+	reading sync.Mutex // one import at a time
 
-	mu      sync.Mutex
-	jobs    map[string]*job
-	files   map[string]*arriving
-	written string // the job whose parts lie here
+	mu         sync.Mutex
+	jobs       map[string]*job
+	files      map[string]*upload
+	lastExport string // the export job whose parts are on disk
 }
 
 type job struct {
@@ -52,34 +53,33 @@ type job struct {
 	cancel context.CancelFunc
 }
 
-// arriving is a file on its way in.
-type arriving struct {
-	file   api.BundleFile
-	path   string
-	chunks int
-	bytes  int64
-	taken  bool // by a reading
+// upload is a file that is being uploaded.
+type upload struct {
+	file    api.BundleFile
+	path    string
+	chunks  int
+	bytes   int64
+	claimed bool // an import job has claimed it
 }
 
 const (
-	// jobsMax bounds the bundles that one run of the program remembers, runningMax those of them that are not over, filesMax the files that are on their way in
-	// at once.
+	// jobsMax limits the jobs that are remembered, runningMax those that run at once, and filesMax the uploads in progress.
 	jobsMax    = 256
 	runningMax = 8
 	filesMax   = bundle.PartsMax
 
-	arrivingDir = "arriving"
-	leavingDir  = "leaving"
-	inboxDir    = "inbox"
+	uploadDir = "arriving"
+	exportDir = "leaving"
+	inboxDir  = "inbox"
 )
 
-// New makes the folders ready.
+// New prepares the working folders.
 func New(c Config) (*Bundles, error) {
-	b := &Bundles{config: c, jobs: map[string]*job{}, files: map[string]*arriving{}}
-	if err := b.sweep(); err != nil {
+	b := &Bundles{config: c, jobs: map[string]*job{}, files: map[string]*upload{}}
+	if err := b.removeTemporaryFiles(); err != nil {
 		return nil, err
 	}
-	for _, folder := range []string{arrivingDir, leavingDir} {
+	for _, folder := range []string{uploadDir, exportDir} {
 		if err := os.MkdirAll(b.path(folder), 0o700); err != nil {
 			return nil, folderFault(err, "bundles.New")
 		}
@@ -96,22 +96,22 @@ func (b *Bundles) path(parts ...string) string {
 	return filepath.Join(append([]string{b.config.Dir}, parts...)...)
 }
 
-func (b *Bundles) sweep() error {
-	return folderFault(errors.Join(os.RemoveAll(b.path(arrivingDir)), os.RemoveAll(b.path(leavingDir))), "bundles.sweep")
+func (b *Bundles) removeTemporaryFiles() error {
+	return folderFault(errors.Join(os.RemoveAll(b.path(uploadDir)), os.RemoveAll(b.path(exportDir))), "bundles.sweep")
 }
 
 func folderFault(err error, op string) error {
 	return fault.Wrap(err, diskfile.Code(err), op, "The data folder cannot be written. Check its permissions and that its disk has room, then try again.")
 }
 
-// Close cancels what runs and waits for it. What is read stays.
+// Close cancels running jobs and waits for them. Data that was already imported stays.
 func (b *Bundles) Close() error {
 	b.stop()
 	b.running.Wait()
-	return b.sweep()
+	return b.removeTemporaryFiles()
 }
 
-// start runs work on a goroutine of its own.
+// start runs work as a background job. It fails with fault.Unavailable if too many are running.
 func (b *Bundles) start(work func(ctx context.Context, j *job) error) (api.BundleJob, error) {
 	id, err := uuid.NewRandom()
 	if err != nil {
@@ -119,7 +119,7 @@ func (b *Bundles) start(work func(ctx context.Context, j *job) error) (api.Bundl
 	}
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if b.runs() >= runningMax {
+	if b.countRunning() >= runningMax {
 		return api.BundleJob{}, fault.New(
 			fault.Unavailable,
 			"bundles.start",
@@ -127,7 +127,7 @@ func (b *Bundles) start(work func(ctx context.Context, j *job) error) (api.Bundl
 		)
 	}
 	if len(b.jobs) >= jobsMax {
-		b.forgetJobs()
+		b.pruneJobs()
 	}
 	ctx, cancel := context.WithCancel(b.ctx)
 	j := &job{view: api.BundleJob{ID: id.String(), State: "running"}, cancel: cancel}
@@ -135,13 +135,13 @@ func (b *Bundles) start(work func(ctx context.Context, j *job) error) (api.Bundl
 	b.running.Go(func() {
 		defer cancel()
 		err := work(ctx, j)
-		b.update(j, func(view *api.BundleJob) { conclude(view, err) })
+		b.update(j, func(view *api.BundleJob) { setFinalState(view, err) })
 	})
 	return j.view, nil
 }
 
-// runs counts the jobs that are not over. The caller holds mu.
-func (b *Bundles) runs() (n int) {
+// countRunning counts the running jobs. The caller holds mu.
+func (b *Bundles) countRunning() (n int) {
 	for _, j := range b.jobs {
 		if j.view.State == "running" {
 			n++
@@ -150,16 +150,16 @@ func (b *Bundles) runs() (n int) {
 	return n
 }
 
-// forgetJobs forgets the jobs that are over. The caller holds mu.
-func (b *Bundles) forgetJobs() {
+// pruneJobs drops the finished jobs, except the one whose parts are on disk. The caller holds mu.
+func (b *Bundles) pruneJobs() {
 	for id, j := range b.jobs {
-		if j.view.State != "running" && id != b.written {
+		if j.view.State != "running" && id != b.lastExport {
 			delete(b.jobs, id)
 		}
 	}
 }
 
-func conclude(view *api.BundleJob, err error) {
+func setFinalState(view *api.BundleJob, err error) {
 	switch {
 	case err == nil:
 		view.State = "done"
@@ -186,7 +186,7 @@ func (b *Bundles) find(id string) (*job, error) {
 	return nil, fault.New(fault.NotFound, "bundles.find", "This bundle is over or was never begun. Begin again.")
 }
 
-// Job tells how far a bundle is.
+// Job returns the state and progress of a job.
 func (b *Bundles) Job(id string) (api.BundleJob, error) {
 	j, err := b.find(id)
 	if err != nil {
@@ -197,7 +197,7 @@ func (b *Bundles) Job(id string) (api.BundleJob, error) {
 	return j.view, nil
 }
 
-// Cancel stops a bundle. The parts of a written one are forgotten; what was read stays.
+// Cancel stops a job. The parts of a finished export are deleted, and data that was already imported stays.
 func (b *Bundles) Cancel(id string) error {
 	j, err := b.find(id)
 	if err != nil {
@@ -206,68 +206,69 @@ func (b *Bundles) Cancel(id string) error {
 	j.cancel()
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if b.written == id && j.view.State != "running" {
-		b.written = ""
-		return folderFault(os.RemoveAll(b.path(leavingDir, id)), "bundles.Cancel")
+	if b.lastExport == id && j.view.State != "running" {
+		b.lastExport = ""
+		return folderFault(os.RemoveAll(b.path(exportDir, id)), "bundles.Cancel")
 	}
 	return nil
 }
 
-// Write begins to write a bundle.
-func (b *Bundles) Write(_ context.Context, wish api.BundleWish) (api.BundleJob, error) {
+// Write starts a job that exports a bundle.
+func (b *Bundles) Write(_ context.Context, request api.BundleWish) (api.BundleJob, error) {
 	const op = "bundles.Write"
-	asked := bundle.Wish{Commits: bundle.Commits(wish.Commits), Files: !wish.NoFiles, PartBytes: wish.PartBytes}
-	if wish.PartBytes != 0 && wish.PartBytes < bundle.PartBytesMin {
+	options := bundle.Wish{Commits: bundle.Commits(request.Commits), Files: !request.NoFiles, PartBytes: request.PartBytes}
+	if request.PartBytes != 0 && request.PartBytes < bundle.PartBytesMin {
 		return api.BundleJob{}, fault.Newf(fault.Invalid, op, "A part has to have at least %d bytes (4 MiB).", bundle.PartBytesMin)
 	}
-	if wish.For != "" {
-		device, err := record.ParseDevice(wish.For)
+	if request.For != "" {
+		device, err := record.ParseDevice(request.For)
 		if err != nil {
 			return api.BundleJob{}, err
 		}
 		if b.config.Bundle.Devices.KeyOf(device) == nil {
 			return api.BundleJob{}, fault.New(fault.NotFound, op, "There is no such device. See the list of devices.")
 		}
-		asked.For = device
+		options.For = device
 	}
-	return b.start(func(ctx context.Context, j *job) error { return b.write(ctx, j, asked) })
+	return b.start(func(ctx context.Context, j *job) error { return b.write(ctx, j, options) })
 }
 
-func (b *Bundles) write(ctx context.Context, j *job, wish bundle.Wish) error {
-	if err := b.makeRoom(j); err != nil {
+func (b *Bundles) write(ctx context.Context, j *job, request bundle.Wish) error {
+	if err := b.replaceLastExport(j); err != nil {
 		return err
 	}
 	b.config.Before(ctx)
-	folder := b.path(leavingDir, j.view.ID)
+	folder := b.path(exportDir, j.view.ID)
 	if err := os.MkdirAll(folder, 0o700); err != nil {
 		return folderFault(err, "bundles.write")
 	}
-	wish.Progress = func(bytes int64) { b.update(j, func(view *api.BundleJob) { view.Done = bytes }) }
-	written, err := bundle.Export(ctx, b.config.Bundle, folder, wish)
+	request.Progress = func(bytes int64) { b.update(j, func(view *api.BundleJob) { view.Done = bytes }) }
+	written, err := bundle.Export(ctx, b.config.Bundle, folder, request)
 	if err != nil {
 		return errors.Join(err, os.RemoveAll(folder))
 	}
-	b.update(j, func(view *api.BundleJob) { view.Written = writtenOf(&written) })
+	b.update(j, func(view *api.BundleJob) { view.Written = exportView(&written) })
 	return nil
 }
 
-// makeRoom forgets the bundle that was written before: its parts were saved by now, or can be written again. One that is still being written keeps its place.
-func (b *Bundles) makeRoom(j *job) error {
+// replaceLastExport deletes the parts of the previous export, which have been saved by now or can be written again. It fails if that
+// export is still running.
+func (b *Bundles) replaceLastExport(j *job) error {
 	const op = "bundles.makeRoom"
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	before := b.jobs[b.written]
+	before := b.jobs[b.lastExport]
 	if before != nil && before.view.State == "running" {
 		return fault.New(fault.Unavailable, op, "Another bundle is being written. Wait until it is done, or cancel it.")
 	}
-	b.written = j.view.ID
+	b.lastExport = j.view.ID
 	if before == nil {
 		return nil
 	}
-	return folderFault(os.RemoveAll(b.path(leavingDir, before.view.ID)), op)
+	return folderFault(os.RemoveAll(b.path(exportDir, before.view.ID)), op)
 }
 
-// Part opens a part that was written.
+// Part opens a part of a finished export, numbered from 1, and returns its size.
 func (b *Bundles) Part(id string, number int) (io.ReadCloser, int64, error) {
 	const op = "bundles.Part"
 	view, err := b.Job(id)
@@ -277,14 +278,14 @@ func (b *Bundles) Part(id string, number int) (io.ReadCloser, int64, error) {
 	if view.State != "done" || view.Written == nil || number < 1 || number > len(view.Written.Parts) {
 		return nil, 0, fault.New(fault.NotFound, op, "There is no such part.")
 	}
-	file, err := os.Open(b.path(leavingDir, id, bundle.PartName("part", number, 0)))
+	file, err := os.Open(b.path(exportDir, id, bundle.PartName("part", number, 0)))
 	if err != nil {
 		return nil, 0, fault.Wrap(err, fault.NotFound, op, "The parts of this bundle are not here any more. Write it again.")
 	}
 	return file, view.Written.Parts[number-1], nil
 }
 
-// Waiting gives the bundles of which parts are missing.
+// Waiting returns the bundles that still lack parts.
 func (b *Bundles) Waiting() ([]api.BundleInfo, error) {
 	waiting, err := b.inbox.Waiting()
 	if err != nil {
@@ -297,7 +298,7 @@ func (b *Bundles) Waiting() ([]api.BundleInfo, error) {
 	return infos, nil
 }
 
-// Forget drops the parts of a bundle that wait for others.
+// Forget deletes the stored parts of an incomplete bundle.
 func (b *Bundles) Forget(id string) error {
 	raw, err := hex.DecodeString(id)
 	if err != nil || len(raw) != len(bundle.ID{}) {

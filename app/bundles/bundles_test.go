@@ -25,7 +25,7 @@ import (
 	"holdfast/sync/session"
 )
 
-// device is a desktop with a store of its own; all of a world know each other.
+// device is a desktop with its own store. The devices of a test know each other.
 type device struct {
 	*Bundles
 	t           *testing.T
@@ -112,8 +112,8 @@ func (d *device) write(title string) {
 	}
 }
 
-// ended waits for a job's end.
-func (d *device) ended(j api.BundleJob, err error) api.BundleJob {
+// waitForJob waits for a job to end and returns its final state.
+func (d *device) waitForJob(j api.BundleJob, err error) api.BundleJob {
 	d.t.Helper()
 	d.running.Wait()
 	if err == nil {
@@ -125,10 +125,10 @@ func (d *device) ended(j api.BundleJob, err error) api.BundleJob {
 	return j
 }
 
-// parts writes a bundle and gives its parts as they leave.
-func (d *device) parts(wish api.BundleWish) (api.BundleJob, [][]byte) {
+// exportParts exports a bundle and returns the content of its parts.
+func (d *device) exportParts(wish api.BundleWish) (api.BundleJob, [][]byte) {
 	d.t.Helper()
-	j := d.ended(d.Write(d.t.Context(), wish))
+	j := d.waitForJob(d.Write(d.t.Context(), wish))
 	if j.State != "done" || j.Problem != nil {
 		d.t.Fatalf("%+v", j)
 	}
@@ -148,18 +148,18 @@ func (d *device) parts(wish api.BundleWish) (api.BundleJob, [][]byte) {
 	return j, all
 }
 
-const pieceBytes = 256 << 10
+const chunkBytes = 256 << 10
 
-// hand lets a file arrive in pieces, each of them twice, as after answers that got lost.
-func (d *device) hand(name string, raw []byte) string {
+// uploadFile uploads a file in chunks, sending each one twice as a client does after a lost response.
+func (d *device) uploadFile(name string, raw []byte) string {
 	d.t.Helper()
 	file, err := d.Announce(d.t.Context(), api.BundleFile{Name: name, Size: int64(len(raw))})
 	if err != nil {
 		d.t.Fatal(err)
 	}
-	for number := 0; number*pieceBytes < len(raw); number++ {
+	for number := 0; number*chunkBytes < len(raw); number++ {
 		for range 2 {
-			if err := d.Chunk(d.t.Context(), file.ID, number, raw[number*pieceBytes:min(len(raw), (number+1)*pieceBytes)]); err != nil {
+			if err := d.Chunk(d.t.Context(), file.ID, number, raw[number*chunkBytes:min(len(raw), (number+1)*chunkBytes)]); err != nil {
 				d.t.Fatal(err)
 			}
 		}
@@ -169,14 +169,14 @@ func (d *device) hand(name string, raw []byte) string {
 
 func (d *device) read(look bool, files ...string) api.BundleRead {
 	d.t.Helper()
-	j := d.ended(d.Read(d.t.Context(), api.BundleReading{Files: files, Look: look}))
+	j := d.waitForJob(d.Read(d.t.Context(), api.BundleReading{Files: files, Look: look}))
 	if j.State != "done" || j.Read == nil {
 		d.t.Fatalf("%+v", j)
 	}
 	return *j.Read
 }
 
-func noise(t *testing.T, size int) string {
+func randomText(t *testing.T, size int) string {
 	t.Helper()
 	raw := make([]byte, size)
 	if _, err := rand.Read(raw); err != nil {
@@ -185,17 +185,18 @@ func noise(t *testing.T, size int) string {
 	return base64.StdEncoding.EncodeToString(raw)
 }
 
-// A bundle in parts crosses in any order, over a restart, with a part that is damaged at first; looking changes nothing, and reading it again neither.
+// The parts of a bundle can be imported in any order, across a restart, and after one arrived damaged. Inspecting changes nothing, and
+// neither does importing again.
 func TestPartsCross(t *testing.T) {
 	a, b := twoDevices(t)
 	for range 12 {
-		a.write(noise(t, 600<<10))
+		a.write(randomText(t, 600<<10))
 	}
-	j, parts := a.parts(api.BundleWish{PartBytes: bundle.PartBytesMin})
+	j, parts := a.exportParts(api.BundleWish{PartBytes: bundle.PartBytesMin})
 	if len(parts) < 2 || j.Written.Readers != 1 || j.Done == 0 {
 		t.Fatalf("%+v", j.Written)
 	}
-	if got := b.read(true, b.hand("one", parts[0])); len(got.Bundles) != 1 || len(got.Bundles[0].Missing) != len(parts)-1 || b.store.PendingCount() != 0 {
+	if got := b.read(true, b.uploadFile("one", parts[0])); len(got.Bundles) != 1 || len(got.Bundles[0].Missing) != len(parts)-1 || b.store.PendingCount() != 0 {
 		t.Fatalf("a look gives %+v", got)
 	}
 	last := len(parts) - 1
@@ -203,10 +204,10 @@ func TestPartsCross(t *testing.T) {
 	altered[len(altered)/2] ^= 1
 	got := b.read(
 		false,
-		b.hand("last", parts[last]),
-		b.hand("altered", altered),
-		b.hand("cut", parts[0][:len(parts[0])-9]),
-		b.hand("noise", []byte("no bundle")),
+		b.uploadFile("last", parts[last]),
+		b.uploadFile("altered", altered),
+		b.uploadFile("cut", parts[0][:len(parts[0])-9]),
+		b.uploadFile("noise", []byte("no bundle")),
 	)
 	for i, want := range []struct{ state, code string }{{"taken", ""}, {"refused", string(bundle.Altered)}, {"refused", string(bundle.Truncated)}, {"refused", string(bundle.NotABundle)}} {
 		one := got.Files[i]
@@ -223,22 +224,22 @@ func TestPartsCross(t *testing.T) {
 	b.open(b.config.Dir)
 	var rest []string
 	for _, part := range parts[:last] {
-		rest = append(rest, b.hand("rest", part))
+		rest = append(rest, b.uploadFile("rest", part))
 	}
 	if got := b.read(false, rest...); len(got.Bundles) != 1 || !got.Bundles[0].Changed || b.store.PendingCount() != 12 {
 		t.Fatalf("%+v", got)
 	}
-	again := b.read(false, b.hand("again", parts[0]))
+	again := b.read(false, b.uploadFile("again", parts[0]))
 	if again.Files[0].State != "known" && again.Bundles[0].Changed || b.store.PendingCount() != 12 {
 		t.Fatalf("%+v", again)
 	}
 }
 
-// What does not arrive as it was announced is refused before anything is read.
+// An upload that differs from its announcement is refused before anything is imported.
 func TestFilesThatArriveBadly(t *testing.T) {
 	a, b := twoDevices(t)
 	a.write("one")
-	_, parts := a.parts(api.BundleWish{})
+	_, parts := a.exportParts(api.BundleWish{})
 	raw := parts[0]
 	file, err := b.Announce(t.Context(), api.BundleFile{Name: "f", Size: int64(len(raw))})
 	if err != nil {
@@ -265,22 +266,22 @@ func TestFilesThatArriveBadly(t *testing.T) {
 	if _, err := b.Read(t.Context(), api.BundleReading{Files: []string{file.ID}}); !fault.Is(err, fault.NotFound) {
 		t.Fatalf("it is read twice: %v", err)
 	}
-	if left, err := os.ReadDir(b.path(arrivingDir)); err != nil || len(left) != 0 {
+	if left, err := os.ReadDir(b.path(uploadDir)); err != nil || len(left) != 0 {
 		t.Fatalf("%v is left behind, %v", left, err)
 	}
 }
 
-// A piece whose first attempt failed half way, as on a full disk, is written over.
+// A chunk whose first attempt failed halfway, as on a full disk, is overwritten.
 func TestAPieceThatWasCut(t *testing.T) {
 	a, b := twoDevices(t)
 	a.write("one")
-	_, parts := a.parts(api.BundleWish{})
+	_, parts := a.exportParts(api.BundleWish{})
 	raw := parts[0]
 	file, err := b.Announce(t.Context(), api.BundleFile{Name: "f", Size: int64(len(raw))})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := os.WriteFile(b.path(arrivingDir, file.ID), raw[:len(raw)/3], 0o600); err != nil {
+	if err := os.WriteFile(b.path(uploadDir, file.ID), raw[:len(raw)/3], 0o600); err != nil {
 		t.Fatal(err)
 	}
 	for number, piece := range [][]byte{raw[:len(raw)/2], raw[len(raw)/2:]} {
@@ -293,7 +294,7 @@ func TestAPieceThatWasCut(t *testing.T) {
 	}
 }
 
-// What cannot be written is said at once, or as the job's problem; the parts of a bundle are there until the next one is written, or it is cancelled.
+// An export that cannot work fails at once or as the job's problem. Its parts stay until the next export or until it is cancelled.
 func TestWriting(t *testing.T) {
 	a, b := twoDevices(t)
 	stranger := record.DeviceID{1}
@@ -310,8 +311,8 @@ func TestWriting(t *testing.T) {
 		}
 	}
 	a.write("one")
-	first, _ := a.parts(api.BundleWish{For: b.credentials.Device().ID().String()})
-	second, _ := a.parts(api.BundleWish{})
+	first, _ := a.exportParts(api.BundleWish{For: b.credentials.Device().ID().String()})
+	second, _ := a.exportParts(api.BundleWish{})
 	for _, number := range []int{-1, 0, 2} {
 		if _, _, err := a.Part(second.ID, number); !fault.Is(err, fault.NotFound) {
 			t.Errorf("part %d: %v", number, err)
@@ -326,11 +327,11 @@ func TestWriting(t *testing.T) {
 	if _, _, err := a.Part(second.ID, 1); !fault.Is(err, fault.NotFound) {
 		t.Errorf("a cancelled bundle: %v", err)
 	}
-	if left, err := os.ReadDir(filepath.Join(a.config.Dir, leavingDir)); err != nil || len(left) != 0 {
+	if left, err := os.ReadDir(filepath.Join(a.config.Dir, exportDir)); err != nil || len(left) != 0 {
 		t.Errorf("%v is left behind, %v", left, err)
 	}
 	clear(a.known)
-	if j := a.ended(a.Write(t.Context(), api.BundleWish{})); j.State != "failed" || j.Problem == nil || j.Problem.Code != string(bundle.NoReaders) {
+	if j := a.waitForJob(a.Write(t.Context(), api.BundleWish{})); j.State != "failed" || j.Problem == nil || j.Problem.Code != string(bundle.NoReaders) {
 		t.Errorf("without readers: %+v", j)
 	}
 	if _, err := a.Job("nobody"); !fault.Is(err, fault.NotFound) {

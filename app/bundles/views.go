@@ -11,36 +11,36 @@ import (
 	"holdfast/sync/generation"
 )
 
-func number(n uint64) string {
+func formatCommitNumber(n uint64) string {
 	if n == 0 {
 		return ""
 	}
 	return strconv.FormatUint(n, 10)
 }
 
-func troubleOf(err error) *api.Trouble {
+func errorView(err error) *api.Trouble {
 	return &api.Trouble{Code: string(fault.CodeOf(err)), Sentence: fault.SentenceOf(err)}
 }
 
-func writtenOf(w *bundle.Written) *api.BundleWritten {
+func exportView(w *bundle.Written) *api.BundleWritten {
 	return &api.BundleWritten{
-		Bundle: w.Bundle.String(), Parts: w.Parts, Readers: w.Readers, Spaces: spacesOf(w.Spaces), Files: w.Files, FilesAbsent: w.FilesAbsent,
+		Bundle: w.Bundle.String(), Parts: w.Parts, Readers: w.Readers, Spaces: spaceViews(w.Spaces), Files: w.Files, FilesAbsent: w.FilesAbsent,
 	}
 }
 
-func spacesOf(spaces []bundle.SpaceContent) []api.BundleSpace {
+func spaceViews(spaces []bundle.SpaceContent) []api.BundleSpace {
 	views := make([]api.BundleSpace, 0, len(spaces))
 	for i := range spaces {
 		s := &spaces[i]
 		views = append(views, api.BundleSpace{
 			Space: string(s.Space), Generation: generation.Name(s.Generation), Waiting: s.Edits, Agreed: s.Commits,
-			From: number(s.From), To: number(s.To), Whole: s.Snapshot, Incomplete: s.Incomplete,
+			From: formatCommitNumber(s.From), To: formatCommitNumber(s.To), Whole: s.Snapshot, Incomplete: s.Incomplete,
 		})
 	}
 	return views
 }
 
-// info gives what is known of a bundle without opening it.
+// info returns what is known about a bundle without decrypting it.
 func (b *Bundles) info(w *bundle.Waiting) api.BundleInfo {
 	orNone := func(numbers []int) []int { return append([]int{}, numbers...) }
 	return api.BundleInfo{
@@ -50,8 +50,8 @@ func (b *Bundles) info(w *bundle.Waiting) api.BundleInfo {
 	}
 }
 
-// author adds what the writer's certificate says.
-func (b *Bundles) author(info *api.BundleInfo, a *bundle.Author) {
+// addAuthor adds the details from the author's certificate.
+func (b *Bundles) addAuthor(info *api.BundleInfo, a *bundle.Author) {
 	if a.Device.IsZero() {
 		return
 	}
@@ -64,11 +64,11 @@ func (b *Bundles) author(info *api.BundleInfo, a *bundle.Author) {
 	}
 }
 
-// seen adds what was found in a part that was looked into.
-func (b *Bundles) seen(info *api.BundleInfo, inside *bundle.Inside) {
-	b.author(info, &inside.Author)
+// addInspected adds the content of an inspected part to the totals.
+func (b *Bundles) addInspected(info *api.BundleInfo, inside *bundle.Inside) {
+	b.addAuthor(info, &inside.Author)
 	info.Files += inside.Files
-	for _, more := range spacesOf(inside.Spaces) {
+	for _, more := range spaceViews(inside.Spaces) {
 		at := slices.IndexFunc(info.Spaces, func(s api.BundleSpace) bool { return s.Space == more.Space })
 		if at < 0 {
 			info.Spaces = append(info.Spaces, more)
@@ -87,10 +87,10 @@ func (b *Bundles) seen(info *api.BundleInfo, inside *bundle.Inside) {
 	}
 }
 
-func (b *Bundles) readingOf(r *bundle.Reading) api.BundleInfo {
+func (b *Bundles) importView(r *bundle.Reading) api.BundleInfo {
 	info := b.info(&r.Waiting)
-	b.author(&info, &r.Author)
-	info.Spaces, info.Files, info.Closed = spacesOf(r.Spaces), r.Content.Files, r.Closed
+	b.addAuthor(&info, &r.Author)
+	info.Spaces, info.Files, info.Closed = spaceViews(r.Spaces), r.Content.Files, r.Closed
 	info.NewFiles, info.Changed = r.Files, r.Changed()
 	for i := range r.Taken {
 		t := &r.Taken[i]

@@ -7,13 +7,13 @@ import "context"
 // Available reports whether this program was built with a window.
 func Available() bool { return false }
 
-// Tell always fails: whoever runs a program without a window reads what it prints.
-func Tell(string) error {
+// ShowError always fails in a build without a window. Its users read the printed output.
+func ShowError(string) error {
 	return noWindow("desktop.Tell", "This Holdfast was built without a window.", nil)
 }
 
-// LetForeground has no window to give way for.
-func LetForeground() {}
+// AllowForeground does nothing in a build without a window.
+func AllowForeground() {}
 
 // Run always fails with code NoWindow: this program was built without a window.
 func Run(_ context.Context, o Options) error {

@@ -1,6 +1,6 @@
 package desktop
 
-// The actions of the menu, as EventMenu carries them.
+// The menu actions, which are the payload of EventMenu.
 const (
 	actionNewTicket = "new-ticket"
 	actionImport    = "import"
@@ -15,9 +15,9 @@ const (
 	actionSync      = "go-sync"
 	actionOffline   = "toggle-offline"
 	actionJobs      = "go-jobs"
-	actionLarger    = "zoom-in"
-	actionSmaller   = "zoom-out"
-	actionUsualSize = "zoom-reset"
+	actionZoomIn    = "zoom-in"
+	actionZoomOut   = "zoom-out"
+	actionZoomReset = "zoom-reset"
 	actionKeyboard  = "keyboard-map"
 	actionManual    = "go-manual"
 	actionAbout     = "about"
@@ -27,7 +27,7 @@ const (
 type menuEntry struct {
 	label    string
 	action   string
-	shortcut string // Wails' notation; only what browsers and the interface's own keys leave free, or what means the same there
+	shortcut string // in Wails' notation; only keys that browsers and the interface leave free or use for the same action
 }
 
 type menuGroup struct {
@@ -35,7 +35,7 @@ type menuGroup struct {
 	entries []menuEntry
 }
 
-// menuGroups is the menu bar. Copying, pasting and undoing stay with the page: each text field has its own.
+// menuGroups returns the menu bar. Copy, paste and undo are left to the page, where each text field handles them.
 func menuGroups() []menuGroup {
 	return []menuGroup{
 		{"File", []menuEntry{
@@ -58,10 +58,10 @@ func menuGroups() []menuGroup {
 			{"Knowledge", actionKnowledge, "cmdorctrl+4"},
 			{"Sync", actionSync, "cmdorctrl+5"},
 		}},
-		{"View", []menuEntry{ // Ctrl with +, - and 0 reach the page, which knows them
-			{"Larger", actionLarger, ""},
-			{"Smaller", actionSmaller, ""},
-			{"Usual size", actionUsualSize, ""},
+		{"View", []menuEntry{ // the page itself handles Ctrl with +, - and 0
+			{"Larger", actionZoomIn, ""},
+			{"Smaller", actionZoomOut, ""},
+			{"Usual size", actionZoomReset, ""},
 		}},
 		{"Sync", []menuEntry{
 			{"Work offline or go back online", actionOffline, ""},

@@ -25,7 +25,7 @@ var icon []byte
 // errNoNotifications means that the system, or the person, does not let the program notify.
 var errNoNotifications = errors.New("the system offers no notifications here")
 
-// adapter is the shell on Wails. ctx is set once, before any method is called.
+// adapter implements shell with Wails. ctx is set once, before any method is called.
 type adapter struct {
 	ctx context.Context
 
@@ -35,12 +35,12 @@ type adapter struct {
 	}
 }
 
-func (a *adapter) openFile(q FileQuestion) (string, error) {
+func (a *adapter) openFile(q FileDialogOptions) (string, error) {
 	return runtime.OpenFileDialog(a.ctx, runtime.OpenDialogOptions{
 		Title: q.Title, DefaultFilename: q.Name, Filters: filters(q)})
 }
 
-func (a *adapter) saveFile(q FileQuestion) (string, error) {
+func (a *adapter) saveFile(q FileDialogOptions) (string, error) {
 	return runtime.SaveFileDialog(a.ctx, runtime.SaveDialogOptions{
 		Title: q.Title, DefaultFilename: q.Name, Filters: filters(q), CanCreateDirectories: true})
 }
@@ -49,7 +49,7 @@ func (a *adapter) openFolder(title string) (string, error) {
 	return runtime.OpenDirectoryDialog(a.ctx, runtime.OpenDialogOptions{Title: title, CanCreateDirectories: true})
 }
 
-func filters(q FileQuestion) []runtime.FileFilter {
+func filters(q FileDialogOptions) []runtime.FileFilter {
 	if len(q.Extensions) == 0 {
 		return nil
 	}
@@ -132,7 +132,7 @@ func (a *adapter) position() (x, y int) { return runtime.WindowGetPosition(a.ctx
 
 func (a *adapter) setPosition(x, y int) { runtime.WindowSetPosition(a.ctx, x, y) }
 
-// toFront shows the window before all others, also where it was minimised or lies on another desktop.
+// toFront raises the window above all others, even if it was minimised or is on another desktop.
 func (a *adapter) toFront() {
 	runtime.WindowUnminimise(a.ctx)
 	runtime.WindowShow(a.ctx)
@@ -148,7 +148,7 @@ func background(theme string) *options.RGBA {
 	return options.NewRGB(0xff, 0xff, 0xff)
 }
 
-// wailsLog hands what Wails reports to the program's log. Wails ends the process after Fatal.
+// wailsLog forwards Wails' log messages to the program's log. Wails ends the process after Fatal.
 type wailsLog struct{ to *slog.Logger }
 
 func (l wailsLog) Print(message string)   { l.to.Info(message, "from", "wails") }

@@ -8,8 +8,8 @@ import (
 	"github.com/pkg/browser"
 )
 
-// launchTime is how long a failure of the system's opener is waited for. On Linux it may run for as long as the browser does.
-const launchTime = 2 * time.Second
+// launchTimeout is how long to wait for the system's opener to fail. On Linux it may run for as long as the browser does.
+const launchTimeout = 2 * time.Second
 
 // openInBrowser passes an address to the system's opener as one argument, without a shell. Wails' BrowserOpenURL is not used: it silently
 // drops addresses that contain ( ) ~ ! ; * $ [ ] and the like, and percent-encoding those can change what an address means.
@@ -19,7 +19,7 @@ func openInBrowser(address string) error {
 	select {
 	case err := <-ended:
 		return err
-	case <-time.After(launchTime):
+	case <-time.After(launchTimeout):
 		return nil
 	}
 }

@@ -9,7 +9,7 @@ import (
 )
 
 // systemShell opens links as the real window does.
-type systemShell struct{ deskShell }
+type systemShell struct{ fakeShell }
 
 func (*systemShell) browse(address string) error { return openInBrowser(address) }
 

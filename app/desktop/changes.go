@@ -6,48 +6,48 @@ import (
 	"time"
 )
 
-// Changed tells the interface what to fetch again: the payload of EventChanged, in the same shape as the API's event
-// stream has it. Kinds without IDs mean many records of those kinds; an event that names nothing means everything.
+// Changed tells the interface what to fetch again. It is the payload of EventChanged and has the same shape as in the API's event
+// stream. Kinds without IDs mean many records of those kinds, and an event that names nothing means everything.
 type Changed struct {
-	Revision string   `json:"revision"` // rising; a decimal string, because JavaScript numbers lose precision above 2^53
+	Revision string   `json:"revision"` // increasing; a decimal string, because JavaScript numbers lose precision above 2^53
 	IDs      []string `json:"ids"`
 	Kinds    []string `json:"kinds"`
 	Sync     bool     `json:"sync"`
 	Config   bool     `json:"config"`
-	Present  []string `json:"present,omitempty"` // records that somebody else has opened or left, or on which they write
+	Present  []string `json:"present,omitempty"` // records that somebody else has opened, left or started typing on
 }
 
 const (
-	// noticeInterval is the shortest time between two events: quick enough to feel at once, slow enough that a first
-	// sync of 100,000 records costs the interface twenty fetches a second at most.
-	noticeInterval = 50 * time.Millisecond
-	// noticeIDsMax bounds the ids of one event; beyond it the interface is told "many".
-	noticeIDsMax = 100
+	// eventInterval is the minimum time between two events. It feels immediate, yet a first sync of 100,000 records causes at most
+	// twenty fetches a second.
+	eventInterval = 50 * time.Millisecond
+	// eventIDsMax limits the ids in one event. Beyond it, the event only names the kinds.
+	eventIDsMax = 100
 )
 
-// gathered collects changes until the next event. The zero value holds none.
-type gathered struct {
-	any        bool
+// changeBatch accumulates changes until the next event. The zero value is empty.
+type changeBatch struct {
+	hasChanges bool
 	everything bool
-	many       bool // too many records to name, or a change that names none of those it touched
-	sum        Changed
+	many       bool // there are too many records to list, or a change did not list its records
+	merged     Changed
 }
 
-func (g *gathered) add(c Changed) {
-	g.any = true
-	g.sum.Revision = c.Revision
+func (g *changeBatch) add(c Changed) {
+	g.hasChanges = true
+	g.merged.Revision = c.Revision
 	g.everything = g.everything || len(c.IDs)+len(c.Kinds)+len(c.Present) == 0 && !c.Sync && !c.Config
 	g.many = g.many || len(c.IDs) == 0 && len(c.Kinds) > 0
-	g.sum.Sync, g.sum.Config = g.sum.Sync || c.Sync, g.sum.Config || c.Config
-	g.sum.IDs, g.sum.Kinds = union(g.sum.IDs, c.IDs), union(g.sum.Kinds, c.Kinds)
-	g.sum.Present = union(g.sum.Present, c.Present)
-	g.many = g.many || len(g.sum.IDs) > noticeIDsMax
+	g.merged.Sync, g.merged.Config = g.merged.Sync || c.Sync, g.merged.Config || c.Config
+	g.merged.IDs, g.merged.Kinds = union(g.merged.IDs, c.IDs), union(g.merged.Kinds, c.Kinds)
+	g.merged.Present = union(g.merged.Present, c.Present)
+	g.many = g.many || len(g.merged.IDs) > eventIDsMax
 	if g.many {
-		g.sum.IDs = nil
+		g.merged.IDs = nil
 	}
 }
 
-// union adds what sorted lacks, and keeps it sorted.
+// union inserts the missing elements of more into a sorted slice.
 func union(sorted, more []string) []string {
 	for _, one := range more {
 		if at, found := slices.BinarySearch(sorted, one); !found {
@@ -57,32 +57,32 @@ func union(sorted, more []string) []string {
 	return sorted
 }
 
-// event gives what was gathered, with lists that are empty and never null.
-func (g *gathered) event() Changed {
+// event returns the accumulated changes. Its ids and kinds are never null in JSON.
+func (g *changeBatch) event() Changed {
 	if g.everything {
-		return Changed{Revision: g.sum.Revision, IDs: []string{}, Kinds: []string{}}
+		return Changed{Revision: g.merged.Revision, IDs: []string{}, Kinds: []string{}}
 	}
-	e := g.sum
+	e := g.merged
 	e.IDs, e.Kinds = append([]string{}, e.IDs...), append([]string{}, e.Kinds...)
 	return e
 }
 
-// relay passes changes on until ctx ends or the channel closes: the first at once, those within noticeInterval after it
-// together. Until ready closes it only gathers, because a page that is still loading would lose its events; what was
-// gathered when changes closes is still sent. send runs on relay's goroutine.
-func relay(ctx context.Context, ready <-chan struct{}, changes <-chan Changed, send func(Changed)) {
-	var waiting gathered
+// forwardChanges sends changes until ctx ends or the channel closes: the first at once, and those within the next eventInterval as one
+// event. Until ready closes it only accumulates, because a page that is still loading would lose events. Anything accumulated when
+// changes closes is still sent. send runs on the calling goroutine.
+func forwardChanges(ctx context.Context, ready <-chan struct{}, changes <-chan Changed, send func(Changed)) {
+	var waiting changeBatch
 	var pause <-chan time.Time
 	open := false
 	flush := func() {
-		if !open || !waiting.any || pause != nil {
+		if !open || !waiting.hasChanges || pause != nil {
 			return
 		}
 		send(waiting.event())
-		waiting = gathered{}
-		pause = time.After(noticeInterval)
+		waiting = changeBatch{}
+		pause = time.After(eventInterval)
 	}
-	for changes != nil || (waiting.any && ready != nil) || pause != nil {
+	for changes != nil || (waiting.hasChanges && ready != nil) || pause != nil {
 		select {
 		case <-ctx.Done():
 			return

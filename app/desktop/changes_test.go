@@ -13,45 +13,45 @@ import (
 	"pgregory.net/rapid"
 )
 
-type sent struct {
+type timedEvent struct {
 	at    time.Duration
 	event Changed
 }
 
-// runRelay feeds what feed sends and gives what came out, with the time since the start.
-func runRelay(ready <-chan struct{}, feed func(chan<- Changed)) []sent {
+// runForwarder passes what feed sends through forwardChanges, and returns the events with their times since the start.
+func runForwarder(ready <-chan struct{}, feed func(chan<- Changed)) []timedEvent {
 	start := time.Now()
 	changes := make(chan Changed)
 	go func() {
 		defer close(changes)
 		feed(changes)
 	}()
-	var out []sent
-	relay(context.Background(), ready, changes, func(c Changed) { out = append(out, sent{time.Since(start), c}) })
+	var out []timedEvent
+	forwardChanges(context.Background(), ready, changes, func(c Changed) { out = append(out, timedEvent{time.Since(start), c}) })
 	return out
 }
 
-func closed() <-chan struct{} {
+func closedChannel() <-chan struct{} {
 	c := make(chan struct{})
 	close(c)
 	return c
 }
 
-func ticket(revision, id string) Changed {
+func ticketChange(revision, id string) Changed {
 	return Changed{Revision: revision, IDs: []string{id}, Kinds: []string{"incident"}}
 }
 
 func TestFirstChangeGoesAtOnceAndTheRestTogether(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		out := runRelay(closed(), func(changes chan<- Changed) {
+		out := runForwarder(closedChannel(), func(changes chan<- Changed) {
 			time.Sleep(time.Second)
-			changes <- ticket("1", "c")
-			changes <- ticket("2", "b")
+			changes <- ticketChange("1", "c")
+			changes <- ticketChange("2", "b")
 			changes <- Changed{Revision: "3", IDs: []string{"a", "b"}, Kinds: []string{"article", "incident"}, Sync: true}
 		})
-		want := []sent{
+		want := []timedEvent{
 			{time.Second, Changed{Revision: "1", IDs: []string{"c"}, Kinds: []string{"incident"}}},
-			{time.Second + noticeInterval, Changed{Revision: "3", IDs: []string{"a", "b"}, Kinds: []string{"article", "incident"}, Sync: true}},
+			{time.Second + eventInterval, Changed{Revision: "3", IDs: []string{"a", "b"}, Kinds: []string{"article", "incident"}, Sync: true}},
 		}
 		if fmt.Sprint(out) != fmt.Sprint(want) {
 			t.Fatalf("want %v, got %v", want, out)
@@ -63,8 +63,8 @@ func TestNothingIsSentBeforeThePageIsThere(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ready := make(chan struct{})
 		time.AfterFunc(3*time.Second, func() { close(ready) })
-		out := runRelay(ready, func(changes chan<- Changed) { changes <- ticket("1", "a") })
-		want := []sent{{3 * time.Second, ticket("1", "a")}}
+		out := runForwarder(ready, func(changes chan<- Changed) { changes <- ticketChange("1", "a") })
+		want := []timedEvent{{3 * time.Second, ticketChange("1", "a")}}
 		if fmt.Sprint(out) != fmt.Sprint(want) {
 			t.Fatalf("want %v, got %v", want, out)
 		}
@@ -73,7 +73,7 @@ func TestNothingIsSentBeforeThePageIsThere(t *testing.T) {
 
 func TestWhatIsGatheredNeverSaysLess(t *testing.T) {
 	var hundreds []string
-	for i := range noticeIDsMax + 1 {
+	for i := range eventIDsMax + 1 {
 		hundreds = append(hundreds, strconv.Itoa(i))
 	}
 	many := Changed{Kinds: []string{"service"}}
@@ -84,27 +84,27 @@ func TestWhatIsGatheredNeverSaysLess(t *testing.T) {
 	}{
 		{
 			"named records",
-			[]Changed{ticket("1", "b"), ticket("2", "a"), ticket("3", "b")},
+			[]Changed{ticketChange("1", "b"), ticketChange("2", "a"), ticketChange("3", "b")},
 			`{"revision":"3","ids":["a","b"],"kinds":["incident"],"sync":false,"config":false}`,
 		},
-		{"many of a kind", []Changed{many, ticket("2", "a")}, `{"revision":"2","ids":[],"kinds":["incident","service"],"sync":false,"config":false}`},
-		{"many later", []Changed{ticket("1", "a"), many}, `{"revision":"","ids":[],"kinds":["incident","service"],"sync":false,"config":false}`},
+		{"many of a kind", []Changed{many, ticketChange("2", "a")}, `{"revision":"2","ids":[],"kinds":["incident","service"],"sync":false,"config":false}`},
+		{"many later", []Changed{ticketChange("1", "a"), many}, `{"revision":"","ids":[],"kinds":["incident","service"],"sync":false,"config":false}`},
 		{
 			"too many to name",
-			[]Changed{{IDs: hundreds, Kinds: []string{"incident"}}, ticket("2", "a")},
+			[]Changed{{IDs: hundreds, Kinds: []string{"incident"}}, ticketChange("2", "a")},
 			`{"revision":"2","ids":[],"kinds":["incident"],"sync":false,"config":false}`,
 		},
 		{
 			"sync alone keeps the ids",
-			[]Changed{ticket("1", "a"), {Revision: "2", Sync: true}},
+			[]Changed{ticketChange("1", "a"), {Revision: "2", Sync: true}},
 			`{"revision":"2","ids":["a"],"kinds":["incident"],"sync":true,"config":false}`,
 		},
 		{"configuration", []Changed{{Revision: "1", Config: true}}, `{"revision":"1","ids":[],"kinds":[],"sync":false,"config":true}`},
-		{"everything", []Changed{{Revision: "1"}, ticket("2", "a"), {Sync: true}}, `{"revision":"","ids":[],"kinds":[],"sync":false,"config":false}`},
+		{"everything", []Changed{{Revision: "1"}, ticketChange("2", "a"), {Sync: true}}, `{"revision":"","ids":[],"kinds":[],"sync":false,"config":false}`},
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
-			var g gathered
+			var g changeBatch
 			for _, change := range c.changes {
 				g.add(change)
 			}
@@ -121,7 +121,7 @@ func TestRelayEndsWithItsContext(t *testing.T) {
 		ended := make(chan struct{})
 		go func() {
 			defer close(ended)
-			relay(ctx, make(chan struct{}), make(chan Changed), func(Changed) { t.Error("sent an event") })
+			forwardChanges(ctx, make(chan struct{}), make(chan Changed), func(Changed) { t.Error("sent an event") })
 		}()
 		synctest.Wait()
 		cancel()
@@ -133,16 +133,16 @@ func TestEveryKeyArrivesAndEventsKeepTheirDistance(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		gaps := rapid.SliceOfN(rapid.IntRange(0, 120), 1, 40).Draw(rt, "gaps in ms")
 		synctest.Test(t, func(t *testing.T) {
-			out := runRelay(closed(), func(changes chan<- Changed) {
+			out := runForwarder(closedChannel(), func(changes chan<- Changed) {
 				for i, gap := range gaps {
 					time.Sleep(time.Duration(gap) * time.Millisecond)
-					changes <- ticket(strconv.Itoa(i+1), strconv.Itoa(i))
+					changes <- ticketChange(strconv.Itoa(i+1), strconv.Itoa(i))
 				}
 			})
 			var keys []string
 			for i, s := range out {
 				keys = append(keys, s.event.IDs...)
-				if i > 0 && s.at-out[i-1].at < noticeInterval {
+				if i > 0 && s.at-out[i-1].at < eventInterval {
 					t.Fatalf("events %v apart", s.at-out[i-1].at)
 				}
 			}

@@ -1,5 +1,5 @@
-// Package desktop opens the native window and gives the user interface what only a window can do: dialogs,
-// notifications, the menu. It is the only importer of Wails, and only when built with the tag "desktop".
+// Package desktop opens the native window and gives the user interface what only a window can provide: dialogs, notifications and the
+// menu. It is the only package that imports Wails, and it does so only with the build tag "desktop".
 package desktop
 
 import (
@@ -10,52 +10,53 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// NoWindow is the code of a fault that means: this program or this machine cannot open a window.
+// NoWindow is the error code for a build or a computer that cannot open a window.
 const NoWindow fault.Code = "no_window"
 
 // Names of the Wails events that the interface listens to.
 const (
 	EventChanged = "holdfast:changed" // payload: Changed
 	EventMenu    = "holdfast:menu"    // payload: the name of an action, such as "new-ticket"
-	EventAgain   = "holdfast:again"   // no payload: the program was started once more, perhaps by a link
-	EventClosing = "holdfast:closing" // no payload; answered with Window.HandedOver once nothing that was typed is on its way any more
+	EventAgain   = "holdfast:again"   // no payload: the program was started again, perhaps through a link
+	EventClosing = "holdfast:closing" // no payload; the page calls Window.HandedOver once it has saved everything that was typed
 )
 
-// Options are what a window needs. Handler, Prefs and Log are required.
+// Options configure the window. Handler, Prefs and Log are required.
 type Options struct {
 	Title string // empty: "Holdfast"
 
-	// Handler serves the interface at "/" and the API below "/api", inside the process: no port is opened. It is called
-	// from many goroutines. A response should end; an endless one holds its goroutine for the life of the window.
+	// Handler serves the interface at "/" and the API below "/api", inside the process, without opening a port. It is called from many
+	// goroutines. Responses should end, because an endless one holds its goroutine for the life of the window.
 	Handler http.Handler
 
-	Prefs *prefs.Prefs // remembers where the window was
+	Prefs *prefs.Prefs // stores the window's size and position
 
-	// Changes carries what changed, as it changes; nil or closed means nothing ever will. While Run runs the window
-	// receives without pause; afterwards nobody does, so a sender also watches for the end.
+	// Changes delivers data changes for the interface. It may be nil or closed. The window only receives while Run is running, so a
+	// sender must also watch for that to end.
 	Changes <-chan Changed
 
-	// Again carries a value each time that the window is to come to the front; nil: never.
-	Again <-chan struct{}
+	// Activate receives a value each time the window should come to the front. It may be nil.
+	Activate <-chan struct{}
 
-	// Wanted is asked by the interface at its start and after each Again; nil: no links are followed.
-	Wanted *Wanted
+	// PendingLink is read by the interface at its start and after each activation. If it is nil, links are not followed.
+	PendingLink *PendingLink
 
 	// ReadyFile, when not empty, names a file that gets one JSON document (Ready) once the first screen is rendered.
 	ReadyFile string
 
-	// Language is "de" or "en": the computer's. Windows is told in it what is missing, and the menu has it where the settings name none.
+	// Language is the system's, "de" or "en". It is used for the WebView2 messages on Windows, and for the menu unless the settings
+	// name a language.
 	Language string
 
 	Log *slog.Logger
 }
 
-// Ready describes the first rendered screen. It is what tests and scripts wait for.
+// Ready describes the first rendered screen. Tests and scripts wait for it.
 type Ready struct {
 	Pid   int    `json:"pid"`
 	Title string `json:"title"` // of the page
 	Path  string `json:"path"`  // of the page
-	Text  string `json:"text"`  // what a person can read on it, cut at 4,000 characters
+	Text  string `json:"text"`  // the visible text, cut at 4,000 characters
 }
 
 func (o Options) validate() error {

@@ -22,7 +22,7 @@ func TestRunWithoutAWindowNamesTheBrowser(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	err = Run(t.Context(), Options{Handler: http.NotFoundHandler(), Prefs: p, Log: quiet()})
+	err = Run(t.Context(), Options{Handler: http.NotFoundHandler(), Prefs: p, Log: discardLogger()})
 	if fault.CodeOf(err) != NoWindow || !strings.Contains(fault.SentenceOf(err), "holdfast serve") {
 		t.Fatalf("got %v", err)
 	}
@@ -44,12 +44,12 @@ func TestTitle(t *testing.T) {
 }
 
 func TestWindowOpensWhereItCanBeSeen(t *testing.T) {
-	one := []area{{0, 0, 1920, 1080}}
-	left := append([]area{{-2560, -200, 2560, 1440}}, one...)
+	one := []monitorBounds{{0, 0, 1920, 1080}}
+	left := append([]monitorBounds{{-2560, -200, 2560, 1440}}, one...)
 	cases := []struct {
 		name     string
 		window   prefs.Window
-		monitors []area
+		monitors []monitorBounds
 		place    bool
 	}{
 		{"as left", prefs.Window{Width: 1000, Height: 700, X: 50, Y: 60, Placed: true}, one, true},
@@ -64,21 +64,21 @@ func TestWindowOpensWhereItCanBeSeen(t *testing.T) {
 		{"no screen known", prefs.Window{Width: 1000, Height: 700, X: 0, Y: 0, Placed: true}, nil, false},
 	}
 	for _, c := range cases {
-		if _, _, place := startPlace(c.window, c.monitors); place != c.place {
+		if _, _, place := startPosition(c.window, c.monitors); place != c.place {
 			t.Errorf("%s: placed %v", c.name, place)
 		}
 	}
 }
 
-// movable is a window on a monitor whose corner is not that of all monitors together. As Windows' one it says where it is among all, and is moved from its
-// monitor's corner.
-type movable struct{ cornerX, cornerY, x, y int }
+// fakeWindow is a window on a monitor that is not at the desktop's origin. As on Windows, it reports desktop coordinates but is moved
+// relative to its monitor.
+type fakeWindow struct{ cornerX, cornerY, x, y int }
 
-func (m *movable) position() (x, y int) { return m.x, m.y }
-func (m *movable) setPosition(x, y int) { m.x, m.y = m.cornerX+x, m.cornerY+y }
+func (m *fakeWindow) position() (x, y int) { return m.x, m.y }
+func (m *fakeWindow) setPosition(x, y int) { m.x, m.y = m.cornerX+x, m.cornerY+y }
 
 func TestTheWindowReturnsToItsMonitor(t *testing.T) {
-	for _, m := range []*movable{{}, {cornerX: 1920, cornerY: 40}, {cornerX: -2560, cornerY: -200, x: 7, y: 7}} {
+	for _, m := range []*fakeWindow{{}, {cornerX: 1920, cornerY: 40}, {cornerX: -2560, cornerY: -200, x: 7, y: 7}} {
 		if moveTo(m, -1900, -150); m.x != -1900 || m.y != -150 {
 			t.Errorf("opened on the monitor at %d, %d it goes to %d, %d", m.cornerX, m.cornerY, m.x, m.y)
 		}
@@ -101,12 +101,12 @@ func TestStartSize(t *testing.T) {
 
 func TestMaximisedWindowKeepsTheSizeItReturnsTo(t *testing.T) {
 	s := prefs.Defaults()
-	remember(&s, 1000, 700, 10, 20, false)
-	remember(&s, 1920, 1080, 0, 0, true)
+	savePlacement(&s, 1000, 700, 10, 20, false)
+	savePlacement(&s, 1920, 1080, 0, 0, true)
 	if want := (prefs.Window{Width: 1000, Height: 700, X: 10, Y: 20, Placed: true, Maximised: true}); s.Window != want {
 		t.Fatalf("got %+v", s.Window)
 	}
-	remember(&s, 1, 1, 0, 0, false)
+	savePlacement(&s, 1, 1, 0, 0, false)
 	if s.Window.Width != 1000 || s.Window.Maximised {
 		t.Fatalf("a window without a size replaced %+v", s.Window)
 	}

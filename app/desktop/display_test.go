@@ -42,10 +42,10 @@ func TestNoMessageBusIsStarted(t *testing.T) {
 }
 
 func TestFiltersAreWrittenAsTheSystemsWantThem(t *testing.T) {
-	if got := filters(FileQuestion{Kind: "anything"}); got != nil {
+	if got := filters(FileDialogOptions{Kind: "anything"}); got != nil {
 		t.Fatalf("got %v", got)
 	}
-	got := filters(FileQuestion{Kind: "Incident log", Extensions: []string{"csv", "tsv"}})
+	got := filters(FileDialogOptions{Kind: "Incident log", Extensions: []string{"csv", "tsv"}})
 	if len(got) != 1 || got[0].DisplayName != "Incident log" || got[0].Pattern != "*.csv;*.tsv" {
 		t.Fatalf("got %v", got)
 	}

@@ -15,17 +15,16 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// SaveAnswers asks where to save and writes there what the API answers to GET for each of the addresses: one under the name that the person chose, several with
-// .001, .002, … behind it. They go from the API to the disk piece by piece, however large they are. Only of a single file does a dialog ask whether it may be
-// replaced; of several none replaces another file.
-func (w *Window) SaveAnswers(q FileQuestion, addresses []string) (Answer, error) {
+// SaveAnswers asks where to save, and streams the API's response to a GET of each address to disk. A single response gets the chosen
+// name, and the dialog confirms replacing a file. Several get the suffixes .001, .002 and so on, and never replace a file.
+func (w *Window) SaveAnswers(q FileDialogOptions, addresses []string) (DialogResult, error) {
 	answer, err := w.SaveFile(q)
 	if err != nil || answer.Cancelled {
 		return answer, err
 	}
-	err = guard("desktop.SaveAnswers", func() error { return w.saveAll(answer.Path, addresses) })
+	err = recoverAsFault("desktop.SaveAnswers", func() error { return w.saveAll(answer.Path, addresses) })
 	if err != nil {
-		answer = Answer{}
+		answer = DialogResult{}
 	}
 	return answer, err
 }
@@ -51,7 +50,7 @@ func (w *Window) saveAll(path string, addresses []string) error {
 	return nil
 }
 
-// download writes one answer beside its place and then moves it there, so that half a file never stands under the name.
+// download writes one response to a temporary file and then renames it, so that the target is never incomplete.
 func (w *Window) download(address, target string) error {
 	const op = "desktop.SaveAnswers"
 	link, err := url.Parse(address)
@@ -64,14 +63,14 @@ func (w *Window) download(address, target string) error {
 	}
 	file, err := os.CreateTemp(filepath.Dir(target), "."+filepath.Base(target)+".*")
 	if err != nil {
-		return unwritten(err, target)
+		return writeFault(err, target)
 	}
-	defer os.Remove(file.Name()) // moved, or of no use
+	defer os.Remove(file.Name()) // already renamed, or useless
 	answer := &fileWriter{file: file, head: http.Header{}}
 	answer.serve(w.handler, request)
 	err = answer.failure(op)
 	if err == nil {
-		err = unwritten(file.Sync(), target)
+		err = writeFault(file.Sync(), target)
 	}
 	closing := file.Close()
 	if err != nil {
@@ -80,10 +79,10 @@ func (w *Window) download(address, target string) error {
 	if closing == nil {
 		closing = diskfile.Rename(file.Name(), target)
 	}
-	return unwritten(closing, target)
+	return writeFault(closing, target)
 }
 
-func unwritten(err error, target string) error {
+func writeFault(err error, target string) error {
 	return fault.Wrap(
 		err,
 		diskfile.Code(err),
@@ -92,22 +91,22 @@ func unwritten(err error, target string) error {
 	)
 }
 
-// fileWriter puts a good answer into a file and keeps a bad one.
+// fileWriter is an http.ResponseWriter that writes a successful response to a file and buffers an error response.
 type fileWriter struct {
-	file   *os.File
-	head   http.Header
-	status int
-	broken error  // the file could not be written, or the answer was cut short
-	said   []byte // of a bad answer
+	file      *os.File
+	head      http.Header
+	status    int
+	writeErr  error // the file could not be written, or the response was cut short
+	errorBody []byte
 }
 
-// saidBytesMax bounds what is kept of a bad answer.
-const saidBytesMax = 64 << 10
+// errorBodyBytesMax limits how much of an error response is kept.
+const errorBodyBytesMax = 64 << 10
 
 func (f *fileWriter) serve(handler http.Handler, r *http.Request) {
 	defer func() {
-		if recover() != nil && f.broken == nil {
-			f.broken = errors.New("the answer was cut short")
+		if recover() != nil && f.writeErr == nil {
+			f.writeErr = errors.New("the answer was cut short")
 		}
 	}()
 	handler.ServeHTTP(f, r)
@@ -124,26 +123,26 @@ func (f *fileWriter) WriteHeader(status int) {
 func (f *fileWriter) Write(p []byte) (int, error) {
 	f.WriteHeader(http.StatusOK)
 	if f.status != http.StatusOK {
-		f.said = append(f.said, p[:min(len(p), saidBytesMax-len(f.said))]...)
+		f.errorBody = append(f.errorBody, p[:min(len(p), errorBodyBytesMax-len(f.errorBody))]...)
 		return len(p), nil
 	}
 	n, err := f.file.Write(p)
 	if err != nil {
-		f.broken = err
+		f.writeErr = err
 	}
 	return n, err
 }
 
-// failure gives what went wrong, with the API's own sentence where it gave one.
+// failure returns what went wrong, with the API's own message if there is one.
 func (f *fileWriter) failure(op string) error {
-	if f.broken != nil {
-		return unwritten(f.broken, f.file.Name())
+	if f.writeErr != nil {
+		return writeFault(f.writeErr, f.file.Name())
 	}
 	if f.status == 0 || f.status == http.StatusOK {
 		return nil
 	}
 	var said struct{ Code, Detail string }
-	if json.Unmarshal(f.said, &said) != nil || said.Code == "" {
+	if json.Unmarshal(f.errorBody, &said) != nil || said.Code == "" {
 		return fault.Newf(fault.Internal, op, "The program answered with %d. Nothing was saved; try again.", f.status)
 	}
 	return fault.New(fault.Code(said.Code), op, said.Detail)

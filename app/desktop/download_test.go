@@ -10,8 +10,8 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// parts answers with as many bytes as the address says, or with trouble.
-func parts(w http.ResponseWriter, r *http.Request) {
+// serveParts responds with a part, a truncated response or an error, depending on the path.
+func serveParts(w http.ResponseWriter, r *http.Request) {
 	switch r.URL.Path {
 	case "/api/v1/part/1":
 		_, _ = w.Write(bytes.Repeat([]byte("a"), 300_000))
@@ -29,11 +29,11 @@ func parts(w http.ResponseWriter, r *http.Request) {
 func TestAnswersAreSavedWhereThePersonSays(t *testing.T) {
 	folder := t.TempDir()
 	path := filepath.Join(folder, "work")
-	w := &Window{shell: &deskShell{path: path}, handler: http.HandlerFunc(parts)}
-	if got, err := w.SaveAnswers(FileQuestion{}, []string{"/api/v1/part/2"}); err != nil || got.Path != path {
+	w := &Window{shell: &fakeShell{path: path}, handler: http.HandlerFunc(serveParts)}
+	if got, err := w.SaveAnswers(FileDialogOptions{}, []string{"/api/v1/part/2"}); err != nil || got.Path != path {
 		t.Fatal(got, err)
 	}
-	if got, err := w.SaveAnswers(FileQuestion{}, []string{"/api/v1/part/1", "/api/v1/part/2"}); err != nil || got.Path != path {
+	if got, err := w.SaveAnswers(FileDialogOptions{}, []string{"/api/v1/part/1", "/api/v1/part/2"}); err != nil || got.Path != path {
 		t.Fatal(got, err)
 	}
 	for name, want := range map[string]int{"work": 1, "work.001": 300_000, "work.002": 1} {
@@ -42,7 +42,7 @@ func TestAnswersAreSavedWhereThePersonSays(t *testing.T) {
 			t.Errorf("%s has %d bytes: %v", name, len(raw), err)
 		}
 	}
-	if got, err := (&Window{shell: &deskShell{}}).SaveAnswers(FileQuestion{}, []string{"/api/v1/part/1"}); err != nil || !got.Cancelled {
+	if got, err := (&Window{shell: &fakeShell{}}).SaveAnswers(FileDialogOptions{}, []string{"/api/v1/part/1"}); err != nil || !got.Cancelled {
 		t.Fatal(got, err)
 	}
 }
@@ -56,8 +56,8 @@ func TestWhatCannotBeSavedLeavesNothing(t *testing.T) {
 		if err := os.WriteFile(taken, []byte("other"), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		w := &Window{shell: &deskShell{path: filepath.Join(folder, "work")}, handler: http.HandlerFunc(parts)}
-		if got, err := w.SaveAnswers(FileQuestion{}, addresses); !fault.Is(err, code) || got != (Answer{}) {
+		w := &Window{shell: &fakeShell{path: filepath.Join(folder, "work")}, handler: http.HandlerFunc(serveParts)}
+		if got, err := w.SaveAnswers(FileDialogOptions{}, addresses); !fault.Is(err, code) || got != (DialogResult{}) {
 			t.Errorf("%v: %v %v", addresses, got, err)
 		}
 		left, err := os.ReadDir(folder)

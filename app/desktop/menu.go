@@ -51,7 +51,7 @@ var germanMenu = map[string]string{
 	"Help":                           "Hilfe", "Manual": "Handbuch", "Keyboard map": "Tastenkürzel", "About Holdfast": "Über Holdfast",
 }
 
-// menuLabel gives a label in a language, which is a BCP 47 tag.
+// menuLabel translates a label. language is a BCP 47 tag.
 func menuLabel(label, language string) string {
 	if base, _, _ := strings.Cut(language, "-"); base == "de" {
 		return germanMenu[label]

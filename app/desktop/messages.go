@@ -4,7 +4,7 @@ package desktop
 
 import "github.com/wailsapp/wails/v2/pkg/options/windows"
 
-// windowsMessages are shown by Wails before the program can speak for itself.
+// windowsMessages returns the WebView2 messages that Wails shows on Windows before the interface has loaded.
 func windowsMessages(language string) *windows.Messages {
 	m := windows.DefaultMessages()
 	if language == "de" {

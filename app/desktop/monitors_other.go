@@ -8,15 +8,16 @@ import (
 	"github.com/wailsapp/wails/v2/pkg/runtime"
 )
 
-// monitors gives the one that the window is on; none known: nothing can be placed. Here Wails knows of the others only how large they are.
-func (a *adapter) monitors() []area {
+// monitors returns the monitor that the window is on, or nil if that is unknown. On these systems Wails only knows the size of the
+// others.
+func (a *adapter) monitors() []monitorBounds {
 	screens, err := runtime.ScreenGetAll(a.ctx)
 	if err != nil {
 		return nil
 	}
 	for _, s := range screens {
 		if s.IsCurrent || len(screens) == 1 {
-			return []area{{width: s.Size.Width, height: s.Size.Height}}
+			return []monitorBounds{{width: s.Size.Width, height: s.Size.Height}}
 		}
 	}
 	return nil
@@ -24,10 +25,10 @@ func (a *adapter) monitors() []area {
 
 func (a *adapter) moveTo(x, y int) { a.setPosition(x, y) }
 
-// letForeground has nothing to do: a window may come to the front by itself.
-func letForeground() {}
+// allowForeground does nothing, because on these systems a window may raise itself.
+func allowForeground() {}
 
-// tell shows a message with whatever this computer has for it, and waits until it is read.
-func tell(title, text string) error {
-	return tellBy(tellers, func(command []string) error { return exec.Command(command[0], command[1:]...).Run() }, title, text)
+// showMessageBox shows a message with whichever program this computer has for it, and waits until it is closed.
+func showMessageBox(title, text string) error {
+	return showWithFirstAvailable(messageCommands, func(command []string) error { return exec.Command(command[0], command[1:]...).Run() }, title, text)
 }

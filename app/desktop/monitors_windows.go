@@ -14,11 +14,11 @@ var (
 	allowSetForegroundWindow = user32.NewProc("AllowSetForegroundWindow")
 )
 
-// monitors gives where each monitor is.
-func (a *adapter) monitors() (found []area) {
+// monitors returns the bounds of all monitors.
+func (a *adapter) monitors() (found []monitorBounds) {
 	const goOn = 1
 	each := syscall.NewCallback(func(_, _ uintptr, corners *windows.Rect, _ uintptr) uintptr {
-		found = append(found, area{int(corners.Left), int(corners.Top), int(corners.Right - corners.Left), int(corners.Bottom - corners.Top)})
+		found = append(found, monitorBounds{int(corners.Left), int(corners.Top), int(corners.Right - corners.Left), int(corners.Bottom - corners.Top)})
 		return goOn
 	})
 	_, _, _ = enumDisplayMonitors.Call(0, 0, each, 0) // none found: the window is centred
@@ -27,14 +27,14 @@ func (a *adapter) monitors() (found []area) {
 
 func (a *adapter) moveTo(x, y int) { moveTo(a, x, y) }
 
-// letForeground lets another program put its window in front of what the person works with now.
-func letForeground() {
+// allowForeground lets another process bring its window to the front.
+func allowForeground() {
 	const anyProgram = ^uintptr(0)
 	_, _, _ = allowSetForegroundWindow.Call(anyProgram) // refused: its button in the taskbar blinks instead
 }
 
-// tell shows a message box and waits until it is read.
-func tell(title, text string) error {
+// showMessageBox shows a message box and waits until it is closed.
+func showMessageBox(title, text string) error {
 	titled, err := windows.UTF16PtrFromString(title)
 	if err != nil {
 		return err

@@ -9,13 +9,13 @@ import (
 	"strings"
 )
 
-// Wails puts these scripts into pages whose address ends with a slash only. After a reload on any other screen the
-// interface would find no window to talk to.
+// Wails only injects these scripts into pages whose path ends with a slash. Without them, the interface could not reach the window
+// after a reload on any other screen.
 const pageScripts = `<script src="/wails/ipc.js"></script><script src="/wails/runtime.js"></script>`
 
-// inWindow adapts a handler to the window: every HTML page gets the window's scripts, and a panic answers 500 instead of
-// ending the program, as net/http's server would do.
-func inWindow(next http.Handler, log *slog.Logger) http.Handler {
+// wrapForWindow adapts a handler to the window. Every HTML page gets the Wails scripts, and a panic becomes a 500 response instead of
+// ending the program.
+func wrapForWindow(next http.Handler, log *slog.Logger) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		defer func() {
 			if cause := recover(); cause != nil {
@@ -33,49 +33,50 @@ func inWindow(next http.Handler, log *slog.Logger) http.Handler {
 	})
 }
 
-// isScreen tells a request for a screen's page from one for an asset or the API. Wails itself serves the slash paths.
+// isScreen distinguishes a request for a screen's page from one for an asset or the API. Wails handles paths that end with a slash
+// itself.
 func isScreen(r *http.Request) bool {
 	path := r.URL.Path
 	last := path[strings.LastIndexByte(path, '/')+1:]
 	return r.Method == http.MethodGet && last != "" && !strings.Contains(last, ".") && !strings.HasPrefix(path, "/api/")
 }
 
-// pageWriter holds back an HTML page until it is whole, and passes on everything else.
+// pageWriter buffers an HTML page until it is complete, and passes everything else through.
 type pageWriter struct {
 	http.ResponseWriter
-	decided bool
-	held    bool
-	status  int
-	body    bytes.Buffer
+	wroteHeader bool
+	buffering   bool
+	status      int
+	body        bytes.Buffer
 }
 
 func (p *pageWriter) WriteHeader(status int) {
-	if p.decided {
+	if p.wroteHeader {
 		return
 	}
-	p.decided, p.status = true, status
-	p.held = status == http.StatusOK && strings.HasPrefix(p.Header().Get("Content-Type"), "text/html")
-	if !p.held {
+	p.wroteHeader, p.status = true, status
+	p.buffering = status == http.StatusOK && strings.HasPrefix(p.Header().Get("Content-Type"), "text/html")
+	if !p.buffering {
 		p.ResponseWriter.WriteHeader(status)
 	}
 }
 
 func (p *pageWriter) Write(b []byte) (int, error) {
 	p.WriteHeader(http.StatusOK)
-	if p.held {
+	if p.buffering {
 		return p.body.Write(b)
 	}
 	return p.ResponseWriter.Write(b)
 }
 
 func (p *pageWriter) finish() {
-	if !p.held {
+	if !p.buffering {
 		return
 	}
 	page := withScripts(p.body.Bytes())
 	p.Header().Set("Content-Length", strconv.Itoa(len(page)))
 	p.ResponseWriter.WriteHeader(p.status)
-	// The window went away in the middle of its own page: nobody is left to tell.
+	// A failure means that the window has closed.
 	_, _ = p.ResponseWriter.Write(page)
 }
 

@@ -10,15 +10,15 @@ import (
 	"testing"
 )
 
-func quiet() *slog.Logger { return slog.New(slog.NewTextHandler(io.Discard, nil)) }
+func discardLogger() *slog.Logger { return slog.New(slog.NewTextHandler(io.Discard, nil)) }
 
 func get(handler http.Handler, method, path string) *httptest.ResponseRecorder {
 	w := httptest.NewRecorder()
-	inWindow(handler, quiet()).ServeHTTP(w, httptest.NewRequest(method, path, nil))
+	wrapForWindow(handler, discardLogger()).ServeHTTP(w, httptest.NewRequest(method, path, nil))
 	return w
 }
 
-func answering(status int, contentType, body string) http.HandlerFunc {
+func respondWith(status int, contentType, body string) http.HandlerFunc {
 	return func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", contentType)
 		w.Header().Set("Content-Length", strconv.Itoa(len(body)))
@@ -46,7 +46,7 @@ func TestScreensGetTheWindowsScripts(t *testing.T) {
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
-			w := get(answering(c.status, c.contentType, c.body), c.method, c.path)
+			w := get(respondWith(c.status, c.contentType, c.body), c.method, c.path)
 			body := w.Body.String()
 			if got := strings.Contains(body, pageScripts); got != c.scripts {
 				t.Fatalf("scripts: %v in %q", got, body)

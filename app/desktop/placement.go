@@ -6,20 +6,20 @@ import (
 	"holdfast/app/prefs"
 )
 
-// Sizes of the window in logical pixels. The interface is laid out for the smallest and up.
+// Window sizes in logical pixels. The interface's layout supports the minimum size and above.
 const (
 	widthDefault  = 1280
 	heightDefault = 800
 	widthMin      = 900
 	heightMin     = 600
-	// gripMin is how much of a restored window must lie on a monitor, so that it can be seen and moved.
-	gripMin = 120
+	// visibleMin is how much of a restored window must be on a monitor, so that it can be seen and moved.
+	visibleMin = 120
 )
 
-// area is a monitor's place among all of them, and its size.
-type area struct{ x, y, width, height int }
+// monitorBounds is a monitor's position and size in desktop coordinates.
+type monitorBounds struct{ x, y, width, height int }
 
-// startSize gives the size to open with: the remembered one within bounds, or the default.
+// startSize returns the size to open with: the saved one, raised to the minimum, or the default.
 func startSize(w prefs.Window) (width, height int) {
 	if w.Width <= 0 || w.Height <= 0 {
 		return widthDefault, heightDefault
@@ -27,32 +27,33 @@ func startSize(w prefs.Window) (width, height int) {
 	return max(w.Width, widthMin), max(w.Height, heightMin)
 }
 
-// startPlace gives the remembered corner when enough of the window would show on one of the monitors. Otherwise (never placed, or
-// the monitor it was on is gone) the window is centred.
-func startPlace(w prefs.Window, monitors []area) (x, y int, place bool) {
+// startPosition returns the saved position, and whether enough of the window would be visible there. If not, because it was never
+// placed or its monitor is gone, the window is centred.
+func startPosition(w prefs.Window, monitors []monitorBounds) (x, y int, place bool) {
 	width, _ := startSize(w)
-	shows := func(m area) bool {
-		return w.X+width >= m.x+gripMin && w.X <= m.x+m.width-gripMin && w.Y >= m.y && w.Y <= m.y+m.height-gripMin
+	shows := func(m monitorBounds) bool {
+		return w.X+width >= m.x+visibleMin && w.X <= m.x+m.width-visibleMin && w.Y >= m.y && w.Y <= m.y+m.height-visibleMin
 	}
 	return w.X, w.Y, w.Placed && slices.ContainsFunc(monitors, shows)
 }
 
-// mover is what the window system lets a window do. It is asked for a place among all monitors, but takes one from the corner of the monitor that the window is
-// on.
+// mover is a window that can be moved. position returns desktop coordinates, but setPosition takes coordinates relative to the window's
+// current monitor.
 type mover interface {
 	position() (x, y int)
 	setPosition(x, y int)
 }
 
-// moveTo brings a window to a place among all monitors, whichever it is on now.
+// moveTo moves a window to desktop coordinates, whichever monitor it is on.
 func moveTo(window mover, x, y int) {
 	window.setPosition(0, 0)
 	cornerX, cornerY := window.position()
 	window.setPosition(x-cornerX, y-cornerY)
 }
 
-// remember notes where the window is. A maximised window keeps the size and place that it returns to.
-func remember(s *prefs.Settings, width, height, x, y int, maximised bool) {
+// savePlacement stores the window's size and position in the settings. For a maximised window it keeps those that the window returns
+// to.
+func savePlacement(s *prefs.Settings, width, height, x, y int, maximised bool) {
 	s.Window.Maximised = maximised
 	if maximised || width < widthMin || height < heightMin {
 		return

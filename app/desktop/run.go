@@ -24,27 +24,27 @@ import (
 	"holdfast/app/prefs"
 )
 
-// showAtLatest is when the window appears although its page is not there yet, so that a broken page is seen and not a
-// program without a window.
-const showAtLatest = 5 * time.Second
+// showTimeout is when the window appears even if its page has not loaded, so that the user sees a broken page and not a program without
+// a window.
+const showTimeout = 5 * time.Second
 
-// closeAtLatest is when the window closes although its page has not said that it handed over what was typed.
-const closeAtLatest = time.Second
+// closeTimeout is when the window closes even if its page has not confirmed that it saved what was typed.
+const closeTimeout = time.Second
 
 // Available reports whether this program was built with a window.
 func Available() bool { return true }
 
-// Tell shows a message outside the window, for what keeps it from opening, and waits until it is read. It fails where this computer has nothing to show one
-// with.
-func Tell(text string) error {
+// ShowError shows a message box, for errors that keep the window from opening, and waits until it is closed. It fails if this computer
+// cannot show one.
+func ShowError(text string) error {
 	if why := lacksDisplay(os.Getenv); why != "" {
 		return errors.New(why)
 	}
-	return tell("Holdfast", text)
+	return showMessageBox("Holdfast", text)
 }
 
-// LetForeground lets a window that is open already come to the front in place of this program's.
-func LetForeground() { letForeground() }
+// AllowForeground lets the window of an already running Holdfast come to the front instead of this process.
+func AllowForeground() { allowForeground() }
 
 // Run opens the window and returns when it is closed or ctx ends. It must be called from the main goroutine, once in the
 // life of the process. It fails with code NoWindow when this machine cannot show a window.
@@ -64,7 +64,7 @@ func Run(ctx context.Context, o Options) (err error) {
 		}
 	}()
 	if err := wails.Run(h.config()); err != nil {
-		return noWindow(op, whyNot, err)
+		return noWindow(op, missingWebViewMessage, err)
 	}
 	return nil
 }
@@ -75,12 +75,12 @@ type host struct {
 	ctx     context.Context
 	cancel  context.CancelFunc
 	outer   context.Context // ends when the program wants the window closed
-	leaving atomic.Bool     // the window is closing, whoever asked for it
+	closing atomic.Bool     // the window is closing, whoever asked for it
 	wails   *adapter
 	window  *Window
 	started chan struct{} // closed when the window system is up
 	loaded  chan struct{} // closed when the first page is there
-	handed  chan struct{} // closed when the page has handed over what was typed
+	handed  chan struct{} // closed when the page has saved what was typed
 	once    struct{ started, loaded, shown, handed sync.Once }
 	running sync.WaitGroup
 }
@@ -92,7 +92,7 @@ func newHost(ctx context.Context, o Options) *host {
 	h.window = &Window{shell: h.wails, pid: os.Getpid(), handler: o.Handler, handedOver: handedOver, readyFile: o.ReadyFile, failed: func(err error) {
 		o.Log.Error("the ready file could not be written", "path", o.ReadyFile, "error", err)
 	}}
-	h.window.wanted = o.Wanted
+	h.window.pendingLink = o.PendingLink
 	return h
 }
 
@@ -109,11 +109,11 @@ func (h *host) config() *options.App {
 		StartHidden:              true,
 		EnableDefaultContextMenu: true,
 		BackgroundColour:         background(h.o.Prefs.Get().Theme),
-		AssetServer:              &assetserver.Options{Handler: inWindow(h.o.Handler, h.o.Log)},
-		Menu:                     menuBar(cmp.Or(h.o.Prefs.Get().Language, h.o.Language), h.choose),
+		AssetServer:              &assetserver.Options{Handler: wrapForWindow(h.o.Handler, h.o.Log)},
+		Menu:                     menuBar(cmp.Or(h.o.Prefs.Get().Language, h.o.Language), h.onMenuAction),
 		Logger:                   wailsLog{h.o.Log},
 		LogLevelProduction:       logger.WARNING,
-		ErrorFormatter:           problem,
+		ErrorFormatter:           formatBindingError,
 		OnStartup:                h.onStartup,
 		OnDomReady:               h.onDomReady,
 		OnBeforeClose:            h.onBeforeClose,
@@ -130,9 +130,9 @@ func (h *host) onStartup(wailsCtx context.Context) {
 		h.wails.ctx = wailsCtx
 		close(h.started)
 		h.running.Go(func() { h.quitWithContext() })
-		h.running.Go(func() { h.showSoon() })
-		h.running.Go(func() { h.showAgain() })
-		h.running.Go(func() { relay(h.ctx, h.loaded, h.o.Changes, h.announce) })
+		h.running.Go(func() { h.showAfterTimeout() })
+		h.running.Go(func() { h.raiseOnActivate() })
+		h.running.Go(func() { forwardChanges(h.ctx, h.loaded, h.o.Changes, h.emitChanged) })
 	})
 }
 
@@ -142,21 +142,21 @@ func (h *host) onDomReady(context.Context) {
 	h.show()
 	h.once.loaded.Do(func() { close(h.loaded) })
 	if h.o.ReadyFile != "" {
-		runtime.WindowExecJS(h.wails.ctx, lookScript)
+		runtime.WindowExecJS(h.wails.ctx, readyScript)
 	}
 }
 
-// onBeforeClose notes where the window is, and has the page hand over what was typed last before it lets the window close. From here on nothing else may speak
-// to the window.
+// onBeforeClose saves the window's placement, and lets the page save what was typed before the window closes. From here on nothing else
+// may use the window.
 func (h *host) onBeforeClose(ctx context.Context) bool {
-	if h.leaving.Swap(true) {
+	if h.closing.Swap(true) {
 		return false
 	}
 	h.cancel()
 	maximised := runtime.WindowIsMaximised(ctx)
 	width, height := runtime.WindowGetSize(ctx)
 	x, y := runtime.WindowGetPosition(ctx)
-	err := h.o.Prefs.Update(func(s *prefs.Settings) { remember(s, width, height, x, y, maximised) })
+	err := h.o.Prefs.Update(func(s *prefs.Settings) { savePlacement(s, width, height, x, y, maximised) })
 	if err != nil {
 		h.o.Log.Warn("the window's place could not be saved", "error", err)
 	}
@@ -169,7 +169,7 @@ func (h *host) onBeforeClose(ctx context.Context) bool {
 	go func() { // it ends with the window at the latest
 		select {
 		case <-h.handed:
-		case <-time.After(closeAtLatest):
+		case <-time.After(closeTimeout):
 			h.o.Log.Warn("the page did not say whether everything that was typed is kept")
 		}
 		runtime.Quit(ctx)
@@ -179,19 +179,19 @@ func (h *host) onBeforeClose(ctx context.Context) bool {
 
 func (h *host) quitWithContext() {
 	<-h.ctx.Done()
-	if h.outer.Err() != nil && !h.leaving.Load() {
+	if h.outer.Err() != nil && !h.closing.Load() {
 		runtime.Quit(h.wails.ctx)
 	}
 }
 
-func (h *host) showSoon() {
-	late := time.NewTimer(showAtLatest)
+func (h *host) showAfterTimeout() {
+	late := time.NewTimer(showTimeout)
 	defer late.Stop()
 	select {
 	case <-h.ctx.Done():
 	case <-h.loaded:
 	case <-late.C:
-		h.o.Log.Warn("the first page is late; showing the window without it", "after", showAtLatest)
+		h.o.Log.Warn("the first page is late; showing the window without it", "after", showTimeout)
 		h.show()
 	}
 }
@@ -200,7 +200,7 @@ func (h *host) show() {
 	h.once.shown.Do(func() {
 		ctx, was := h.wails.ctx, h.o.Prefs.Get().Window
 		h.wails.setTheme(h.o.Prefs.Get().Theme)
-		if x, y, place := startPlace(was, h.wails.monitors()); place {
+		if x, y, place := startPosition(was, h.wails.monitors()); place {
 			h.wails.moveTo(x, y)
 		} else {
 			runtime.WindowCenter(ctx)
@@ -212,27 +212,27 @@ func (h *host) show() {
 	})
 }
 
-// showAgain brings the window to the front each time that somebody starts the program once more.
-func (h *host) showAgain() {
+// raiseOnActivate brings the window to the front each time somebody starts the program again.
+func (h *host) raiseOnActivate() {
 	for {
 		select {
 		case <-h.ctx.Done():
 			return
-		case <-h.o.Again:
+		case <-h.o.Activate:
 		}
 		select {
 		case <-h.ctx.Done():
 			return
-		case <-h.loaded: // until then it is about to come anyway
+		case <-h.loaded: // before that, the window is about to appear anyway
 			h.wails.toFront()
 			runtime.EventsEmit(h.wails.ctx, EventAgain)
 		}
 	}
 }
 
-func (h *host) announce(c Changed) { runtime.EventsEmit(h.wails.ctx, EventChanged, c) }
+func (h *host) emitChanged(c Changed) { runtime.EventsEmit(h.wails.ctx, EventChanged, c) }
 
-func (h *host) choose(action string) {
+func (h *host) onMenuAction(action string) {
 	if action == actionQuit {
 		runtime.Quit(h.wails.ctx)
 		return
@@ -240,9 +240,9 @@ func (h *host) choose(action string) {
 	runtime.EventsEmit(h.wails.ctx, EventMenu, action)
 }
 
-// lookScript waits until the page shows text that has stopped changing and nothing on it is marked busy, then tells the
-// program. A page that reports by itself comes first, and the later report counts for nothing.
-const lookScript = `(function look(before) {
+// readyScript waits until the page's text has stopped changing and nothing is marked busy, and then reports to the program. If the page
+// has reported by itself, this later report is ignored.
+const readyScript = `(function look(before) {
   const text = document.body ? document.body.innerText.trim() : "";
   if (text === "" || text !== before || !window.go || document.querySelector('[aria-busy="true"]')) {
     setTimeout(look, 100, text);
@@ -252,4 +252,4 @@ const lookScript = `(function look(before) {
     window.go.desktop.Window.Rendered(document.title, location.pathname, text.slice(0, 4000))));
 })("");`
 
-const whyNot = "This computer lacks what a window needs (WebKitGTK 4.1 on Linux, WebView2 on Windows)."
+const missingWebViewMessage = "This computer lacks what a window needs (WebKitGTK 4.1 on Linux, WebView2 on Windows)."

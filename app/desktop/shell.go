@@ -1,11 +1,11 @@
 package desktop
 
-// shell is what the window system offers. Everything but the adapter speaks to this interface, so that it can be tested
-// without a screen. Its methods may be called from any goroutine between start-up and shutdown of the window.
+// shell abstracts the window system, so that everything but the Wails adapter can be tested without a screen. Its methods may be called
+// from any goroutine between the window's start-up and shutdown.
 type shell interface {
-	// openFile, saveFile and openFolder ask the person; an empty path means that they cancelled.
-	openFile(FileQuestion) (string, error)
-	saveFile(FileQuestion) (string, error)
+	// openFile, saveFile and openFolder show a dialog. An empty path means that the user cancelled.
+	openFile(FileDialogOptions) (string, error)
+	saveFile(FileDialogOptions) (string, error)
 	openFolder(title string) (string, error)
 	// notify shows a notification outside the window. An error means that the system or the person does not allow it.
 	notify(title, body string) error
@@ -13,6 +13,6 @@ type shell interface {
 	browse(address string) error
 	// setTheme colours the window's frame, where the system has such a setting.
 	setTheme(theme string)
-	// setTitle names the window.
+	// setTitle sets the window's title.
 	setTitle(title string)
 }

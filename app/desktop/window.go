@@ -15,56 +15,56 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// Window is bound into the interface as window.go.desktop.Window. Its methods take and give flat values of strings,
-// numbers and booleans only, because a result that JSON cannot hold would end the program.
+// Window is bound into the interface as window.go.desktop.Window, which calls its exported methods by name. They only take and return
+// flat values of strings, numbers and booleans, because a result that JSON cannot encode would end the program.
 type Window struct {
-	shell   shell
-	pid     int
-	wanted  *Wanted
-	handler http.Handler // of the interface and the API, for what is saved without passing through the page
+	shell       shell
+	pid         int
+	pendingLink *PendingLink
+	handler     http.Handler // serves the API for downloads that bypass the page
 
-	handedOver func() // the page has nothing left to hand over before the window is closed
+	handedOver func() // called when the page has saved everything before the window closes
 
 	readyFile string
 	once      sync.Once
-	failed    func(error) // is told when the ready file cannot be written
+	failed    func(error) // called if the ready file cannot be written
 }
 
-// FileQuestion is what a file dialog asks for.
-type FileQuestion struct {
+// FileDialogOptions configure a file dialog.
+type FileDialogOptions struct {
 	Title      string   `json:"title"`
 	Name       string   `json:"name"`       // the file name to start with; may be empty
 	Kind       string   `json:"kind"`       // what such files are called, such as "Incident log"; may be empty
 	Extensions []string `json:"extensions"` // without a dot, such as "csv"; none means any file
 }
 
-// Answer is the outcome of a dialog.
-type Answer struct {
+// DialogResult is the outcome of a dialog.
+type DialogResult struct {
 	Path      string `json:"path"` // absolute; empty when cancelled
 	Cancelled bool   `json:"cancelled"`
 }
 
-// Refusal is a fault as the interface receives it: the promise of a bound method is rejected with an Error whose message
-// is this, as JSON, because Wails passes on nothing but a message.
-type Refusal struct {
+// BindingError is an error as the interface receives it. Wails only passes on a message, so a bound method's promise is rejected with
+// an Error whose message is this value as JSON.
+type BindingError struct {
 	Code     string `json:"code"`
 	Sentence string `json:"sentence"`
 }
 
 // OpenFile asks for a file to read.
-func (w *Window) OpenFile(q FileQuestion) (Answer, error) {
-	return ask("desktop.OpenFile", func() (string, error) { return w.shell.openFile(q) })
+func (w *Window) OpenFile(q FileDialogOptions) (DialogResult, error) {
+	return runDialog("desktop.OpenFile", func() (string, error) { return w.shell.openFile(q) })
 }
 
 // SaveFile asks for a file to write.
-func (w *Window) SaveFile(q FileQuestion) (Answer, error) {
-	answer, err := ask("desktop.SaveFile", func() (string, error) { return w.shell.saveFile(q) })
+func (w *Window) SaveFile(q FileDialogOptions) (DialogResult, error) {
+	answer, err := runDialog("desktop.SaveFile", func() (string, error) { return w.shell.saveFile(q) })
 	answer.Path = withExtension(answer.Path, q.Extensions)
 	return answer, err
 }
 
-// withExtension gives a name the extension that a person left out: not every system's dialog does so, and without it the file is not offered when
-// it is to be read. A file that is there already is never chosen this way, because nobody agreed to replace it.
+// withExtension adds the first extension to a name that has none. Not every system's dialog does this, and without it the open dialog
+// would not list the file. The name is left alone if the result exists, because the user has not agreed to replace that file.
 func withExtension(path string, extensions []string) string {
 	if path == "" || len(extensions) == 0 || filepath.Ext(path) != "" {
 		return path
@@ -76,29 +76,28 @@ func withExtension(path string, extensions []string) string {
 	return named
 }
 
-// SaveText asks where to save and writes the text there, replacing what the person agreed to replace. A page in a window
-// cannot download.
-func (w *Window) SaveText(q FileQuestion, text string) (Answer, error) {
+// SaveText asks where to save and writes the text there. It exists because a page in a window cannot download files.
+func (w *Window) SaveText(q FileDialogOptions, text string) (DialogResult, error) {
 	answer, err := w.SaveFile(q)
 	if err != nil || answer.Cancelled {
 		return answer, err
 	}
 	if err := diskfile.Replace(answer.Path, []byte(text), 0o644); err != nil {
-		return Answer{}, err
+		return DialogResult{}, err
 	}
 	return answer, nil
 }
 
 // OpenFolder asks for a folder.
-func (w *Window) OpenFolder(title string) (Answer, error) {
-	return ask("desktop.OpenFolder", func() (string, error) { return w.shell.openFolder(title) })
+func (w *Window) OpenFolder(title string) (DialogResult, error) {
+	return runDialog("desktop.OpenFolder", func() (string, error) { return w.shell.openFolder(title) })
 }
 
 // Notify shows a notification outside the window. It fails with code Unavailable where the system does not allow it; the
 // interface must therefore show the same thing inside the window too.
 func (w *Window) Notify(title, body string) error {
 	const op = "desktop.Notify"
-	return guard(op, func() error {
+	return recoverAsFault(op, func() error {
 		err := w.shell.notify(title, body)
 		return fault.Wrap(err, fault.Unavailable, op,
 			"This computer does not show notifications of Holdfast. Allow them in the system's settings.")
@@ -108,9 +107,9 @@ func (w *Window) Notify(title, body string) error {
 // OpenLink opens a web or mail address in the person's browser and refuses every other kind of address.
 func (w *Window) OpenLink(address string) error {
 	const op = "desktop.OpenLink"
-	return guard(op, func() error {
+	return recoverAsFault(op, func() error {
 		link, err := url.Parse(address)
-		if err != nil || !isOutside(link) {
+		if err != nil || !isExternalLink(link) {
 			return &fault.Fault{Code: fault.Invalid, Op: op, Err: err,
 				Sentence: "Only web addresses (http, https), mail addresses (mailto) and phone numbers (tel) can be opened."}
 		}
@@ -121,22 +120,22 @@ func (w *Window) OpenLink(address string) error {
 
 // SetTheme colours the window's frame: "light", "dark", anything else follows the system.
 func (w *Window) SetTheme(theme string) error {
-	return guard("desktop.SetTheme", func() error { w.shell.setTheme(theme); return nil })
+	return recoverAsFault("desktop.SetTheme", func() error { w.shell.setTheme(theme); return nil })
 }
 
-// SetTitle names the window.
+// SetTitle sets the window's title.
 func (w *Window) SetTitle(title string) error {
-	return guard("desktop.SetTitle", func() error { w.shell.setTitle(title); return nil })
+	return recoverAsFault("desktop.SetTitle", func() error { w.shell.setTitle(title); return nil })
 }
 
-// HandedOver answers EventClosing.
+// HandedOver is the page's reply to EventClosing: everything that was typed has been saved.
 func (w *Window) HandedOver() error {
-	return guard("desktop.HandedOver", func() error { w.handedOver(); return nil })
+	return recoverAsFault("desktop.HandedOver", func() error { w.handedOver(); return nil })
 }
 
 // Rendered tells the program what the first screen shows. Later calls do nothing.
 func (w *Window) Rendered(title, path, text string) error {
-	return guard("desktop.Rendered", func() error {
+	return recoverAsFault("desktop.Rendered", func() error {
 		if w.readyFile != "" {
 			w.once.Do(func() {
 				if err := writeReady(w.readyFile, Ready{Pid: w.pid, Title: title, Path: path, Text: text}); err != nil {
@@ -148,7 +147,7 @@ func (w *Window) Rendered(title, path, text string) error {
 	})
 }
 
-func isOutside(link *url.URL) bool {
+func isExternalLink(link *url.URL) bool {
 	switch link.Scheme {
 	case "http", "https":
 		return link.Host != ""
@@ -158,20 +157,20 @@ func isOutside(link *url.URL) bool {
 	return false
 }
 
-func ask(op string, question func() (string, error)) (answer Answer, err error) {
-	err = guard(op, func() error {
+func runDialog(op string, question func() (string, error)) (answer DialogResult, err error) {
+	err = recoverAsFault(op, func() error {
 		path, err := question()
-		answer = Answer{Path: path, Cancelled: path == ""}
+		answer = DialogResult{Path: path, Cancelled: path == ""}
 		return fault.Wrap(err, fault.Unavailable, op, "The system's file dialog could not be opened. Try again.")
 	})
 	if err != nil {
-		answer = Answer{}
+		answer = DialogResult{}
 	}
 	return answer, err
 }
 
-// guard turns a panic into a fault: without an answer the interface would wait for ever.
-func guard(op string, work func() error) (err error) {
+// recoverAsFault runs work and turns a panic into an error, because the interface would otherwise wait for ever.
+func recoverAsFault(op string, work func() error) (err error) {
 	defer func() {
 		if cause := recover(); cause != nil {
 			err = &fault.Fault{Code: fault.Internal, Op: op, Err: fmt.Errorf("panic: %v", cause),
@@ -181,16 +180,16 @@ func guard(op string, work func() error) (err error) {
 	return work()
 }
 
-// problem is how errors of bound methods reach the interface.
-func problem(err error) any {
-	raw, marshalErr := json.Marshal(Refusal{Code: string(fault.CodeOf(err)), Sentence: fault.SentenceOf(err)})
+// formatBindingError encodes the error of a bound method for the interface.
+func formatBindingError(err error) any {
+	raw, marshalErr := json.Marshal(BindingError{Code: string(fault.CodeOf(err)), Sentence: fault.SentenceOf(err)})
 	if marshalErr != nil {
 		return err.Error()
 	}
 	return string(raw)
 }
 
-// writeReady puts the document into path in one step, so that whoever waits for the file never reads half of it.
+// writeReady writes the ready file atomically, so that whoever waits for it never reads half of it.
 func writeReady(path string, ready Ready) error {
 	raw, err := json.Marshal(ready)
 	if err != nil {

@@ -12,15 +12,15 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// deskShell is a shell without a screen: it answers what it was told to and notes what it was asked.
-type deskShell struct {
+// fakeShell is a shell without a screen. It returns preset results and logs the calls.
+type fakeShell struct {
 	path   string
 	err    error
 	broken bool
 	log    []string
 }
 
-func (s *deskShell) answer(what string) (string, error) {
+func (s *fakeShell) answer(what string) (string, error) {
 	s.log = append(s.log, what)
 	if s.broken {
 		panic("the window system broke")
@@ -28,32 +28,32 @@ func (s *deskShell) answer(what string) (string, error) {
 	return s.path, s.err
 }
 
-func (s *deskShell) openFile(q FileQuestion) (string, error) { return s.answer("open " + q.Name) }
-func (s *deskShell) saveFile(q FileQuestion) (string, error) { return s.answer("save " + q.Name) }
-func (s *deskShell) openFolder(title string) (string, error) { return s.answer("folder " + title) }
-func (s *deskShell) browse(address string) error {
+func (s *fakeShell) openFile(q FileDialogOptions) (string, error) { return s.answer("open " + q.Name) }
+func (s *fakeShell) saveFile(q FileDialogOptions) (string, error) { return s.answer("save " + q.Name) }
+func (s *fakeShell) openFolder(title string) (string, error)      { return s.answer("folder " + title) }
+func (s *fakeShell) browse(address string) error {
 	_, err := s.answer("browse " + address)
 	return err
 }
-func (s *deskShell) setTheme(theme string) { _, _ = s.answer("theme " + theme) }
-func (s *deskShell) setTitle(title string) { _, _ = s.answer("title " + title) }
-func (s *deskShell) notify(title, body string) error {
+func (s *fakeShell) setTheme(theme string) { _, _ = s.answer("theme " + theme) }
+func (s *fakeShell) setTitle(title string) { _, _ = s.answer("title " + title) }
+func (s *fakeShell) notify(title, body string) error {
 	_, err := s.answer("notify " + title + body)
 	return err
 }
 
 func TestDialogsSayWhatThePersonChose(t *testing.T) {
-	w := &Window{shell: &deskShell{path: "/tmp/log.csv"}}
-	if got, err := w.OpenFile(FileQuestion{}); err != nil || got != (Answer{Path: "/tmp/log.csv"}) {
+	w := &Window{shell: &fakeShell{path: "/tmp/log.csv"}}
+	if got, err := w.OpenFile(FileDialogOptions{}); err != nil || got != (DialogResult{Path: "/tmp/log.csv"}) {
 		t.Fatalf("got %v %v", got, err)
 	}
-	w = &Window{shell: &deskShell{}}
-	for _, ask := range []func() (Answer, error){
-		func() (Answer, error) { return w.OpenFile(FileQuestion{}) },
-		func() (Answer, error) { return w.SaveFile(FileQuestion{}) },
-		func() (Answer, error) { return w.OpenFolder("Data") },
+	w = &Window{shell: &fakeShell{}}
+	for _, ask := range []func() (DialogResult, error){
+		func() (DialogResult, error) { return w.OpenFile(FileDialogOptions{}) },
+		func() (DialogResult, error) { return w.SaveFile(FileDialogOptions{}) },
+		func() (DialogResult, error) { return w.OpenFolder("Data") },
 	} {
-		if got, err := ask(); err != nil || got != (Answer{Cancelled: true}) {
+		if got, err := ask(); err != nil || got != (DialogResult{Cancelled: true}) {
 			t.Fatalf("got %v %v", got, err)
 		}
 	}
@@ -76,15 +76,15 @@ func TestANameGetsTheExtensionThatWasLeftOut(t *testing.T) {
 		{filepath.Join(dir, "monday"), nil, filepath.Join(dir, "monday")},
 		{taken, []string{"age"}, taken},
 	} {
-		w := &Window{shell: &deskShell{path: c.chosen}}
-		if got, err := w.SaveFile(FileQuestion{Extensions: c.extensions}); err != nil || got != (Answer{Path: c.want}) {
+		w := &Window{shell: &fakeShell{path: c.chosen}}
+		if got, err := w.SaveFile(FileDialogOptions{Extensions: c.extensions}); err != nil || got != (DialogResult{Path: c.want}) {
 			t.Errorf("%s as %v: %v %v, want %s", c.chosen, c.extensions, got, err, c.want)
 		}
 	}
 }
 
 func TestEveryMethodSurvivesABrokenWindowSystem(t *testing.T) {
-	w := reflect.ValueOf(&Window{shell: &deskShell{broken: true}})
+	w := reflect.ValueOf(&Window{shell: &fakeShell{broken: true}})
 	for i := range w.NumMethod() {
 		name := w.Type().Method(i).Name
 		if name == "Rendered" || name == "WantedScreen" {
@@ -107,8 +107,8 @@ func TestEveryMethodSurvivesABrokenWindowSystem(t *testing.T) {
 }
 
 func TestFailuresOfTheSystemBecomeSentences(t *testing.T) {
-	w := &Window{shell: &deskShell{path: "/half", err: errors.New("no bus")}}
-	if got, err := w.SaveFile(FileQuestion{}); !fault.Is(err, fault.Unavailable) || got != (Answer{}) {
+	w := &Window{shell: &fakeShell{path: "/half", err: errors.New("no bus")}}
+	if got, err := w.SaveFile(FileDialogOptions{}); !fault.Is(err, fault.Unavailable) || got != (DialogResult{}) {
 		t.Fatalf("got %v %v", got, err)
 	}
 	if err := w.Notify("a", "b"); !fault.Is(err, fault.Unavailable) {
@@ -118,19 +118,19 @@ func TestFailuresOfTheSystemBecomeSentences(t *testing.T) {
 
 func TestTextIsSavedWhereThePersonSays(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "tickets.csv")
-	w := &Window{shell: &deskShell{path: path}}
-	if got, err := w.SaveText(FileQuestion{Name: "tickets.csv"}, "número;título\n"); err != nil || got.Path != path {
+	w := &Window{shell: &fakeShell{path: path}}
+	if got, err := w.SaveText(FileDialogOptions{Name: "tickets.csv"}, "número;título\n"); err != nil || got.Path != path {
 		t.Fatalf("got %v %v", got, err)
 	}
 	raw, err := os.ReadFile(path)
 	if err != nil || string(raw) != "número;título\n" {
 		t.Fatalf("got %q %v", raw, err)
 	}
-	if got, err := (&Window{shell: &deskShell{}}).SaveText(FileQuestion{}, "x"); err != nil || !got.Cancelled {
+	if got, err := (&Window{shell: &fakeShell{}}).SaveText(FileDialogOptions{}, "x"); err != nil || !got.Cancelled {
 		t.Fatalf("got %v %v", got, err)
 	}
-	w = &Window{shell: &deskShell{path: filepath.Join(path, "below a file")}}
-	if got, err := w.SaveText(FileQuestion{}, "x"); err == nil || got != (Answer{}) {
+	w = &Window{shell: &fakeShell{path: filepath.Join(path, "below a file")}}
+	if got, err := w.SaveText(FileDialogOptions{}, "x"); err == nil || got != (DialogResult{}) {
 		t.Fatalf("got %v %v", got, err)
 	}
 }
@@ -152,7 +152,7 @@ func TestOnlyOutsideAddressesAreOpened(t *testing.T) {
 		{"https://%zz", false},
 	}
 	for _, c := range cases {
-		shell := &deskShell{}
+		shell := &fakeShell{}
 		err := (&Window{shell: shell}).OpenLink(c.address)
 		if (err == nil) != c.opened || (len(shell.log) == 1) != c.opened {
 			t.Errorf("%q: %v, %v", c.address, err, shell.log)
@@ -164,17 +164,17 @@ func TestOnlyOutsideAddressesAreOpened(t *testing.T) {
 }
 
 func TestProblemsReachTheInterfaceWithCodeAndSentence(t *testing.T) {
-	text, _ := problem(fault.New(fault.DiskFull, "x", "The disk is full.")).(string)
-	var got Refusal
+	text, _ := formatBindingError(fault.New(fault.DiskFull, "x", "The disk is full.")).(string)
+	var got BindingError
 	if err := json.Unmarshal([]byte(text), &got); err != nil {
 		t.Fatal(err)
 	}
-	if got != (Refusal{"disk_full", "The disk is full."}) {
+	if got != (BindingError{"disk_full", "The disk is full."}) {
 		t.Fatalf("got %+v", got)
 	}
 }
 
-// A value that JSON cannot hold, or that loses precision in JavaScript, must have no way into a bound method's result.
+// A bound method must not return values that JSON cannot encode or that lose precision in JavaScript.
 func TestBoundMethodsCarryOnlyFlatValues(t *testing.T) {
 	window := reflect.TypeOf(&Window{})
 	failure := reflect.TypeFor[error]()
@@ -214,7 +214,7 @@ func mustBeFlat(t *testing.T, name string, kind reflect.Type) {
 
 func TestReadyFileIsWrittenOnceAndWhole(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "ready.json")
-	w := &Window{shell: &deskShell{}, pid: 42, readyFile: path, failed: func(err error) { t.Error(err) }}
+	w := &Window{shell: &fakeShell{}, pid: 42, readyFile: path, failed: func(err error) { t.Error(err) }}
 	for _, title := range []string{"First", "Second"} {
 		if err := w.Rendered(title, "/", "Start a new site"); err != nil {
 			t.Fatal(err)
@@ -238,9 +238,9 @@ func TestReadyFileThatCannotBeWrittenIsReported(t *testing.T) {
 }
 
 func TestALinkWaitsForTheInterfaceAndIsFollowedOnce(t *testing.T) {
-	w := &Window{wanted: &Wanted{}}
-	w.wanted.Set("/open/INC-LYO-00042")
-	w.wanted.Set("") // started once more, without a link
+	w := &Window{pendingLink: &PendingLink{}}
+	w.pendingLink.Set("/open/INC-LYO-00042")
+	w.pendingLink.Set("") // started once more, without a link
 	if first, second := w.WantedScreen(), w.WantedScreen(); first != "/open/INC-LYO-00042" || second != "" {
 		t.Errorf("it leads to %q, and then to %q", first, second)
 	}

@@ -1,5 +1,6 @@
-// Package drafts keeps in the data folder what people have typed and not yet saved, which records they opened last, and the secrets that they have not yet
-// written down: so the next start, another browser and another port find it. Where the folder is encrypted, so is this.
+// Package drafts stores in the data folder what people have typed but not saved, the records that they opened last, and the secrets
+// that they have not written down yet. That way these survive a restart and a change of browser or port. They are encrypted if the data
+// folder is.
 package drafts
 
 import (
@@ -17,78 +18,77 @@ import (
 
 // Draft is a text or a form that was typed and is not saved yet.
 type Draft struct {
-	Key   string          `json:"key"` // what it is for, as the interface names it: a record and its field, a form
-	At    time.Time       `json:"at"`  // when it was changed last
+	Key   string          `json:"key"` // what the draft is for, as the interface names it: a record's field or a form
+	At    time.Time       `json:"at"`  // when it was last changed
 	Value json.RawMessage `json:"value"`
 }
 
-// Turn is the place of a change among those of one page. Requests of a page that is being closed may overtake each other.
+// Sequence orders the updates that one page sends. Requests from a page that is closing may arrive out of order.
 type Turn struct {
 	Page   string
 	Number int64
 }
 
-// Config is what drafts are kept with.
+// Config says where and how drafts are stored.
 type Config struct {
-	Dir    string // made with the first draft
-	Key    []byte // of an encrypted data folder; nil: in the clear
+	Dir    string // created with the first draft
+	Key    []byte // the key of an encrypted data folder, or nil
 	Random io.Reader
 	Log    *slog.Logger
 }
 
-// Drafts are those of one data folder, read when somebody asks for them first. They are safe for concurrent use.
+// Drafts holds the drafts of one data folder, which it loads on first use. It is safe for concurrent use.
 type Drafts struct {
 	config Config
 
-	mu     sync.Mutex
-	files  *files // nil until they are read
-	drafts map[string]Draft
-	bytes  int
-	turns  map[string]Turn // of the last change to each draft, dropped ones too
+	mu        sync.Mutex
+	files     *fileStore // nil until the drafts are loaded
+	drafts    map[string]Draft
+	bytes     int
+	sequences map[string]Turn // the latest update of each draft, including deleted ones
 }
 
-// Under which names the program keeps what is its own beside the drafts: the opened records, and the secrets that nobody has written down yet. No draft has
-// such a key.
+// The reserved keys under which the recently opened records and the unconfirmed secrets are stored. No draft may use them.
 const (
-	openedKey    = ""
-	unwrittenKey = "\x00unwritten"
+	recentRecordsKey      = ""
+	unconfirmedSecretsKey = "\x00unwritten"
 )
 
-func isOwn(key string) bool { return key == openedKey || key == unwrittenKey }
+func isReservedKey(key string) bool { return key == recentRecordsKey || key == unconfirmedSecretsKey }
 
-// New gives the drafts of a folder.
+// New returns the drafts of a folder, without reading it yet.
 func New(c Config) *Drafts { return &Drafts{config: c} }
 
-// read gets what lies in the folder. The caller holds mu.
-func (d *Drafts) read() error {
+// ensureLoaded reads the folder unless that has been done. The caller holds mu.
+func (d *Drafts) ensureLoaded() error {
 	if d.files != nil {
 		return nil
 	}
-	files, err := newFiles(d.config)
+	files, err := newFileStore(d.config)
 	if err != nil {
 		return err
 	}
-	found, err := files.all()
+	found, err := files.readAll()
 	if err != nil {
 		return err
 	}
-	d.files, d.drafts, d.bytes, d.turns = files, map[string]Draft{}, 0, map[string]Turn{}
+	d.files, d.drafts, d.bytes, d.sequences = files, map[string]Draft{}, 0, map[string]Turn{}
 	for _, draft := range found {
-		d.hold(draft)
+		d.cache(draft)
 	}
 	return nil
 }
 
-// All gives the drafts, those changed last first.
+// All returns the drafts, most recently changed first.
 func (d *Drafts) All() ([]Draft, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if err := d.read(); err != nil {
+	if err := d.ensureLoaded(); err != nil {
 		return nil, err
 	}
 	all := []Draft{}
 	for key, draft := range d.drafts {
-		if !isOwn(key) {
+		if !isReservedKey(key) {
 			all = append(all, draft)
 		}
 	}
@@ -101,19 +101,19 @@ func (d *Drafts) All() ([]Draft, error) {
 	return all, nil
 }
 
-// Keep makes a draft durable before it returns, in place of the one before it. What a page sent earlier than a change of the same draft that is here already
-// counts for nothing.
-func (d *Drafts) Keep(draft Draft, turn Turn) error {
+// Save stores a draft durably, replacing the previous one. It ignores the draft if a later update from the same page has already
+// arrived.
+func (d *Drafts) Keep(draft Draft, sequence Turn) error {
 	const op = "drafts.Keep"
 	switch {
-	case isOwn(draft.Key) || len(draft.Key) > limit.DraftKeyBytesMax:
+	case isReservedKey(draft.Key) || len(draft.Key) > limit.DraftKeyBytesMax:
 		return fault.New(fault.Invalid, op, "A draft needs a short key that says what it is for.")
 	case len(draft.Value) > limit.DraftBytesMax:
 		return fault.New(fault.Invalid, op, "This text is too long to be kept while it is not saved. Save it, or take some of it out.")
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if err := d.read(); err != nil || !d.newest(draft.Key, turn) {
+	if err := d.ensureLoaded(); err != nil || !d.acceptSequence(draft.Key, sequence) {
 		return err
 	}
 	before, known := d.drafts[draft.Key]
@@ -123,25 +123,25 @@ func (d *Drafts) Keep(draft Draft, turn Turn) error {
 	return d.put(draft)
 }
 
-// Drop forgets a draft that was saved or discarded.
-func (d *Drafts) Drop(key string, turn Turn) error {
+// Delete removes a draft that was saved or discarded.
+func (d *Drafts) Drop(key string, sequence Turn) error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if err := d.read(); err != nil || isOwn(key) || !d.newest(key, turn) {
+	if err := d.ensureLoaded(); err != nil || isReservedKey(key) || !d.acceptSequence(key, sequence) {
 		return err
 	}
 	return d.remove(key)
 }
 
-// newest notes the turn of a change and says whether none that came after it on its page is here.
-func (d *Drafts) newest(key string, turn Turn) bool {
-	if last := d.turns[key]; last.Page == turn.Page && last.Number >= turn.Number {
+// acceptSequence reports whether an update is newer than the last one from its page, and records it if so.
+func (d *Drafts) acceptSequence(key string, sequence Turn) bool {
+	if last := d.sequences[key]; last.Page == sequence.Page && last.Number >= sequence.Number {
 		return false
 	}
-	if len(d.turns) > 2*limit.DraftsMax { // they matter for the moments in which requests overtake each other
-		clear(d.turns)
+	if len(d.sequences) > 2*limit.DraftsMax { // they only matter for the moments in which requests overtake each other
+		clear(d.sequences)
 	}
-	d.turns[key] = turn
+	d.sequences[key] = sequence
 	return true
 }
 
@@ -149,11 +149,11 @@ func (d *Drafts) put(draft Draft) error {
 	if err := d.files.put(draft); err != nil {
 		return err
 	}
-	d.hold(draft)
+	d.cache(draft)
 	return nil
 }
 
-func (d *Drafts) hold(draft Draft) {
+func (d *Drafts) cache(draft Draft) {
 	d.bytes += len(draft.Value) - len(d.drafts[draft.Key].Value)
 	d.drafts[draft.Key] = draft
 }
@@ -171,14 +171,14 @@ func (d *Drafts) remove(key string) error {
 	return nil
 }
 
-// Forget removes the drafts of which gone says so.
-func (d *Drafts) Forget(gone func(*Draft) (bool, error)) error {
+// DeleteFunc removes the drafts for which isObsolete returns true.
+func (d *Drafts) Forget(isObsolete func(*Draft) (bool, error)) error {
 	all, err := d.All()
 	if err != nil {
 		return err
 	}
 	for i := range all {
-		is, err := gone(&all[i])
+		is, err := isObsolete(&all[i])
 		if err != nil {
 			return err
 		}
@@ -194,50 +194,50 @@ func (d *Drafts) Forget(gone func(*Draft) (bool, error)) error {
 	return nil
 }
 
-// openedMax is how many opened records are remembered.
-const openedMax = 8
+// recentRecordsMax is how many opened records are remembered.
+const recentRecordsMax = 8
 
-// Opened gives the ids of the records that were opened last, the last one first.
+// RecentRecords returns the ids of the records that were opened last, most recent first.
 func (d *Drafts) Opened() ([]string, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if err := d.read(); err != nil {
+	if err := d.ensureLoaded(); err != nil {
 		return nil, err
 	}
-	return d.opened(), nil
+	return d.recentRecords(), nil
 }
 
-func (d *Drafts) opened() []string {
+func (d *Drafts) recentRecords() []string {
 	var ids []string
-	if json.Unmarshal(d.drafts[openedKey].Value, &ids) != nil {
+	if json.Unmarshal(d.drafts[recentRecordsKey].Value, &ids) != nil {
 		return nil // nothing was opened yet
 	}
 	return ids
 }
 
-// NoteOpened remembers that a record was opened.
+// AddRecentRecord remembers that a record was opened.
 func (d *Drafts) NoteOpened(id string, now time.Time) error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if err := d.read(); err != nil {
+	if err := d.ensureLoaded(); err != nil {
 		return err
 	}
-	before := d.opened()
+	before := d.recentRecords()
 	if len(before) > 0 && before[0] == id {
 		return nil
 	}
 	ids := append([]string{id}, slices.DeleteFunc(before, func(one string) bool { return one == id })...)
-	raw, err := json.Marshal(ids[:min(len(ids), openedMax)])
+	raw, err := json.Marshal(ids[:min(len(ids), recentRecordsMax)])
 	if err != nil {
 		return err
 	}
-	return d.put(Draft{Key: openedKey, At: now, Value: raw})
+	return d.put(Draft{Key: recentRecordsKey, At: now, Value: raw})
 }
 
-// Reopen goes on with what lies in the folder now, and with the key that the data folder has got, or nil. With a key, what lay there in the clear is encrypted.
+// Reopen reloads the folder with the data folder's current key, or nil. With a key, unencrypted drafts are encrypted.
 func (d *Drafts) Reopen(key []byte) error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.config.Key, d.files = key, nil
-	return d.read()
+	return d.ensureLoaded()
 }

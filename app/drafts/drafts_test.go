@@ -24,12 +24,12 @@ var (
 	key  = bytes.Repeat([]byte{7}, 32)
 )
 
-func in(folder string, key []byte) *drafts.Drafts {
+func openDrafts(folder string, key []byte) *drafts.Drafts {
 	return drafts.New(drafts.Config{Dir: folder, Key: key, Random: rand.Reader, Log: slog.New(slog.DiscardHandler)})
 }
 
-// typed keeps texts under their keys, each a minute after the one before.
-func typed(t *testing.T, d *drafts.Drafts, pairs ...string) {
+// saveDrafts saves pairs of key and text, each later than the one before.
+func saveDrafts(t *testing.T, d *drafts.Drafts, pairs ...string) {
 	t.Helper()
 	for i := 0; i < len(pairs); i += 2 {
 		raw, err := json.Marshal(pairs[i+1])
@@ -42,8 +42,8 @@ func typed(t *testing.T, d *drafts.Drafts, pairs ...string) {
 	}
 }
 
-// found gives the drafts as "key=value".
-func found(t *testing.T, d *drafts.Drafts) []string {
+// listDrafts returns the drafts as "key=value".
+func listDrafts(t *testing.T, d *drafts.Drafts) []string {
 	t.Helper()
 	all, err := d.All()
 	if err != nil {
@@ -56,30 +56,30 @@ func found(t *testing.T, d *drafts.Drafts) []string {
 	return list
 }
 
-func expect(t *testing.T, d *drafts.Drafts, want ...string) {
+func expectDrafts(t *testing.T, d *drafts.Drafts, want ...string) {
 	t.Helper()
-	if got := found(t, d); !slices.Equal(got, want) {
+	if got := listDrafts(t, d); !slices.Equal(got, want) {
 		t.Errorf("the drafts are %q, want %q", got, want)
 	}
 }
 
-// Nothing is closed before the folder is opened anew: a kill leaves the same.
+// Nothing is closed before the folder is reopened, as after a kill.
 func TestDraftsSurviveTheProgram(t *testing.T) {
 	for name, key := range map[string][]byte{"plain": nil, "encrypted": key} {
 		folder := filepath.Join(t.TempDir(), "drafts")
-		first := in(folder, key)
-		expect(t, first)
-		typed(t, first, "t1/note", "half a sen", "new-incident", "VPN", "t1/note", "half a sentence", "t2/title", "x")
+		first := openDrafts(folder, key)
+		expectDrafts(t, first)
+		saveDrafts(t, first, "t1/note", "half a sen", "new-incident", "VPN", "t1/note", "half a sentence", "t2/title", "x")
 		if err := first.Drop("t2/title", drafts.Turn{Page: "p", Number: 1}); err != nil {
 			t.Error(name, err)
 		}
-		expect(t, first, `t1/note="half a sentence"`, `new-incident="VPN"`)
-		expect(t, in(folder, key), `t1/note="half a sentence"`, `new-incident="VPN"`)
+		expectDrafts(t, first, `t1/note="half a sentence"`, `new-incident="VPN"`)
+		expectDrafts(t, openDrafts(folder, key), `t1/note="half a sentence"`, `new-incident="VPN"`)
 	}
 }
 
 func TestRequestsThatOvertakeEachOther(t *testing.T) {
-	d := in(t.TempDir(), nil)
+	d := openDrafts(t.TempDir(), nil)
 	keep := func(page string, number int64, text string) {
 		t.Helper()
 		if err := d.Keep(drafts.Draft{Key: "note", At: noon, Value: json.RawMessage(text)}, drafts.Turn{Page: page, Number: number}); err != nil {
@@ -88,59 +88,59 @@ func TestRequestsThatOvertakeEachOther(t *testing.T) {
 	}
 	keep("a", 2, `"new"`)
 	keep("a", 1, `"old"`)
-	expect(t, d, `note="new"`)
+	expectDrafts(t, d, `note="new"`)
 	if err := d.Drop("note", drafts.Turn{Page: "a", Number: 4}); err != nil {
 		t.Fatal(err)
 	}
 	keep("a", 3, `"late"`)
-	expect(t, d)
+	expectDrafts(t, d)
 	keep("b", 1, `"another page"`)
-	expect(t, d, `note="another page"`)
+	expectDrafts(t, d, `note="another page"`)
 }
 
-// A first run begins in the clear, and may end with an encrypted folder.
+// A first run starts unencrypted and may end with an encrypted folder.
 func TestAnEncryptedFolderHoldsNoDraftInTheClear(t *testing.T) {
 	folder := t.TempDir()
-	d := in(folder, nil)
-	typed(t, d, "setup-join", "Fussmatte")
-	if !says(t, folder, "Fussmatte") {
+	d := openDrafts(folder, nil)
+	saveDrafts(t, d, "setup-join", "Fussmatte")
+	if !folderContains(t, folder, "Fussmatte") {
 		t.Error("a plain folder does not say it either: this test would not notice")
 	}
 	if err := d.Reopen(key); err != nil {
 		t.Fatal(err)
 	}
-	typed(t, d, "Fussmatte/note", "under the Fussmatte")
+	saveDrafts(t, d, "Fussmatte/note", "under the Fussmatte")
 	if err := d.NoteOpened("Fussmatte", noon); err != nil {
 		t.Fatal(err)
 	}
-	if says(t, folder, "Fussmatte") {
+	if folderContains(t, folder, "Fussmatte") {
 		t.Error("it stands in the clear")
 	}
 	want := []string{`Fussmatte/note="under the Fussmatte"`, `setup-join="Fussmatte"`}
-	expect(t, d, want...)
-	expect(t, in(folder, key), want...)
-	expect(t, in(folder, nil))
+	expectDrafts(t, d, want...)
+	expectDrafts(t, openDrafts(folder, key), want...)
+	expectDrafts(t, openDrafts(folder, nil))
 }
 
-func says(t *testing.T, folder, text string) (said bool) {
+func folderContains(t *testing.T, folder, text string) (contains bool) {
 	t.Helper()
 	err := filepath.WalkDir(folder, func(path string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {
 			return err
 		}
 		raw, err := os.ReadFile(path)
-		said = said || strings.Contains(path+string(raw), text)
+		contains = contains || strings.Contains(path+string(raw), text)
 		return err
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	return said
+	return contains
 }
 
 func TestADamagedDraftCostsNoOther(t *testing.T) {
 	folder := t.TempDir()
-	typed(t, in(folder, key), "a", "1")
+	saveDrafts(t, openDrafts(folder, key), "a", "1")
 	files, err := os.ReadDir(folder)
 	if err != nil {
 		t.Fatal(err)
@@ -149,8 +149,8 @@ func TestADamagedDraftCostsNoOther(t *testing.T) {
 	if err := errors.Join(os.WriteFile(damaged, []byte("torn"), 0o600), os.WriteFile(filepath.Join(folder, ".left.123"), nil, 0o600)); err != nil {
 		t.Fatal(err)
 	}
-	typed(t, in(folder, key), "b", "2")
-	expect(t, in(folder, key), `b="2"`)
+	saveDrafts(t, openDrafts(folder, key), "b", "2")
+	expectDrafts(t, openDrafts(folder, key), `b="2"`)
 	if _, err := os.Stat(damaged + ".damaged"); err != nil {
 		t.Errorf("the damaged one was not set aside: %v", err)
 	}
@@ -158,22 +158,22 @@ func TestADamagedDraftCostsNoOther(t *testing.T) {
 
 func TestOpenedRecords(t *testing.T) {
 	folder := t.TempDir()
-	d := in(folder, nil)
+	d := openDrafts(folder, nil)
 	for _, id := range strings.Split("a b c d e f g h i b", " ") {
 		if err := d.NoteOpened(id, noon); err != nil {
 			t.Fatal(err)
 		}
 	}
-	for _, d := range []*drafts.Drafts{d, in(folder, nil)} {
+	for _, d := range []*drafts.Drafts{d, openDrafts(folder, nil)} {
 		if ids, err := d.Opened(); err != nil || strings.Join(ids, " ") != "b i h g f e d c" {
 			t.Errorf("opened were %q, %v", ids, err)
 		}
-		expect(t, d)
+		expectDrafts(t, d)
 	}
 }
 
 func TestDraftsAreBounded(t *testing.T) {
-	d := in(t.TempDir(), nil)
+	d := openDrafts(t.TempDir(), nil)
 	for name, draft := range map[string]drafts.Draft{
 		"no key":      {Value: json.RawMessage(`1`)},
 		"a long key":  {Key: strings.Repeat("k", limit.DraftKeyBytesMax+1), Value: json.RawMessage(`1`)},
@@ -190,7 +190,7 @@ func TestDraftsAreBounded(t *testing.T) {
 			break
 		}
 	}
-	if !fault.Is(err, fault.Invalid) || len(found(t, d)) != limit.DraftsBytesMax/limit.DraftBytesMax {
-		t.Errorf("%d drafts are kept: %v", len(found(t, d)), err)
+	if !fault.Is(err, fault.Invalid) || len(listDrafts(t, d)) != limit.DraftsBytesMax/limit.DraftBytesMax {
+		t.Errorf("%d drafts are kept: %v", len(listDrafts(t, d)), err)
 	}
 }

@@ -1,5 +1,5 @@
-// Package heap keeps a large organisation within a laptop's memory. Go lets garbage grow to the size of all that is in use before it collects; that is quick,
-// and with a million tickets more than half a gigabyte for nothing.
+// Package heap tunes the garbage collector so that a large organisation fits into a laptop's memory. By default Go lets garbage grow to
+// the size of the live heap before it collects. That is fast, but wastes more than half a gigabyte with a million tickets.
 package heap
 
 import (
@@ -11,46 +11,47 @@ import (
 )
 
 const (
-	usualPercent = 100
-	// garbageMax is how much may lie about while people work.
+	defaultPercent = 100
+	// garbageMax is how many bytes of garbage may accumulate during normal use.
 	garbageMax = 128 << 20
 	// busyGarbageMax is the same during heavy work.
 	busyGarbageMax = 256 << 20
-	// busyBytes is how much is allocated in a look's time when collecting that often would hold up the work: an import, a first sync, a first figure.
-	busyBytes = 100 << 20
-	lookEvery = 2 * time.Second
+	// busyBytes is the allocation per sampleInterval above which frequent collection would slow down heavy work, such as an import, a
+	// first sync or a first report.
+	busyBytes      = 100 << 20
+	sampleInterval = 2 * time.Second
 )
 
-// percent gives the collector's setting for the bytes in use, and those allocated since the last look.
-func percent(live, allocated uint64) int {
+// gcPercent returns the GOGC value for the live bytes and the bytes allocated since the last sample.
+func gcPercent(live, allocated uint64) int {
 	garbage := uint64(garbageMax)
 	if allocated > busyBytes {
 		garbage = busyGarbageMax
 	}
 	if live <= garbage {
-		return usualPercent
+		return defaultPercent
 	}
 	return int(max(garbage*100/live, 10))
 }
 
-// KeepTight sets the process's collector until ctx ends, unless GOGC says how it is wanted.
+// TuneGC adjusts the garbage collector until ctx ends. It does nothing if GOGC is set.
 func KeepTight(ctx context.Context) {
 	if os.Getenv("GOGC") != "" {
 		return
 	}
 	samples := []metrics.Sample{{Name: "/gc/heap/live:bytes"}, {Name: "/gc/heap/allocs:bytes"}}
-	looks := time.NewTicker(lookEvery)
-	defer looks.Stop()
+	ticker := time.NewTicker(sampleInterval)
+	defer ticker.Stop()
 	for before := uint64(0); ; before = samples[1].Value.Uint64() {
 		select {
 		case <-ctx.Done():
 			return
-		case <-looks.C:
+		case <-ticker.C:
 		}
 		metrics.Read(samples)
-		wanted := percent(samples[0].Value.Uint64(), samples[1].Value.Uint64()-before)
+		wanted := gcPercent(samples[0].Value.Uint64(), samples[1].Value.Uint64()-before)
 		if was := debug.SetGCPercent(wanted); wanted*3 <= was*2 {
-			debug.FreeOSMemory() // by itself the runtime takes minutes
+			debug.FreeOSMemory() // the runtime alone takes minutes to return memory
 		}
 	}
 }

@@ -1,5 +1,5 @@
-// Package prefs keeps this device's own settings: what a person may choose for one machine and what no other replica
-// needs to know. They live in one JSON file which is never replaced when it cannot be read.
+// Package prefs stores the settings of this device, which are not synced. They are kept in one JSON file, which is never overwritten if
+// it cannot be read.
 package prefs
 
 import (
@@ -15,8 +15,8 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// Settings are the choices of one device. Names of themes, languages and densities are open: a value that this version
-// does not know is kept, and the interface falls back on its default.
+// Settings are the settings of one device. An unknown theme, language or density is preserved, and the interface falls back to its
+// default.
 type Settings struct {
 	Theme      string `json:"theme"`      // "system", "light" or "dark"
 	Language   string `json:"language"`   // BCP 47 tag; empty: the system's
@@ -24,15 +24,15 @@ type Settings struct {
 	Window     Window `json:"window"`     // where the window was last
 	DataFolder string `json:"dataFolder"` // last used data folder; empty: the platform's default
 	SyncPaused bool   `json:"syncPaused"` // the person chose to work offline
-	// KeepLogDays is how long agreed changes are kept one by one, beside the records and their history. Zero: for ever on a node, 90 days on a desktop;
-	// negative: for ever.
+	// KeepLogDays is how long committed edits stay in the log, in addition to the records and their history. Zero means for ever on a
+	// node and 90 days on a desktop. A negative value means for ever.
 	KeepLogDays int   `json:"keepLogDays"`
 	Files       Files `json:"files"` // which attached files are kept here
-	// Nearby: devices of the site are looked for on the local network, and told that this one is there.
+	// Nearby turns on discovering the site's devices on the local network, and announcing this one.
 	Nearby bool `json:"nearby"`
 }
 
-// What of the attached files a device keeps.
+// The values of Files.Keep.
 const (
 	KeepAll    = "all"    // every one
 	KeepRecent = "recent" // those attached in the last Days days that are at most Megabytes large; others on demand
@@ -65,13 +65,13 @@ func Defaults() Settings {
 type Prefs struct {
 	path string
 
-	mu        sync.Mutex
-	settings  Settings
-	detached  bool // the file could not be read: nothing is ever written to it
-	listeners map[chan struct{}]struct{}
+	mu         sync.Mutex
+	settings   Settings
+	memoryOnly bool // the file could not be read: nothing is ever written to it
+	listeners  map[chan struct{}]struct{}
 }
 
-// DefaultPath is where the settings of this person on this machine are kept.
+// DefaultPath returns the path of the current user's settings file.
 func DefaultPath() (string, error) {
 	const op = "prefs.DefaultPath"
 	folder, err := os.UserConfigDir()
@@ -82,33 +82,32 @@ func DefaultPath() (string, error) {
 	return filepath.Join(folder, "holdfast", "settings.json"), nil
 }
 
-// Open reads the settings in path; a missing file means defaults. When the file is there and cannot be read (damaged,
-// not permitted, written by a newer version) Open gives both usable defaults that live in memory only and a fault that
-// says so; the file stays as it is, and no later Update touches it.
+// Open reads the settings in path. A missing file means the defaults. If the file is damaged, inaccessible or from a newer version,
+// Open returns an error together with usable defaults that are kept in memory only. No later Update touches such a file.
 func Open(path string) (*Prefs, error) {
 	settings, err := read(path)
 	if err != nil {
-		return &Prefs{path: path, settings: Defaults(), detached: true}, err
+		return &Prefs{path: path, settings: Defaults(), memoryOnly: true}, err
 	}
 	return &Prefs{path: path, settings: settings}, nil
 }
 
-// Get gives the settings as they are now.
+// Get returns the current settings.
 func (p *Prefs) Get() Settings {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.settings
 }
 
-// Update changes the settings and makes them durable before it returns. The change is applied to what the file holds
-// now, so that two programs which share the file keep each other's choices. When writing fails the settings in memory
-// stay unchanged and the fault says why; for settings that live in memory only it changes those and returns nil.
+// Update changes the settings and saves them durably. The change is applied to the file's current content, so that two programs that
+// share the file keep each other's choices. If writing fails, the settings in memory stay unchanged. Settings that are kept in memory
+// only are changed without an error.
 func (p *Prefs) Update(change func(*Settings)) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.detached {
+	if p.memoryOnly {
 		change(&p.settings)
-		p.tell()
+		p.notifyListeners()
 		return nil
 	}
 	next, err := read(p.path)
@@ -120,11 +119,12 @@ func (p *Prefs) Update(change func(*Settings)) error {
 		return err
 	}
 	p.settings = next
-	p.tell()
+	p.notifyListeners()
 	return nil
 }
 
-// Changes gives a channel that holds a value after settings were changed here since it was last read, and the function that ends it.
+// Changes returns a channel that receives a value after Update has changed the settings, and a function that unsubscribes. Several
+// updates may be merged into one value.
 func (p *Prefs) Changes() (<-chan struct{}, func()) {
 	c := make(chan struct{}, 1)
 	p.mu.Lock()
@@ -140,7 +140,7 @@ func (p *Prefs) Changes() (<-chan struct{}, func()) {
 	}
 }
 
-func (p *Prefs) tell() {
+func (p *Prefs) notifyListeners() {
 	for c := range p.listeners {
 		select {
 		case c <- struct{}{}:
@@ -161,14 +161,14 @@ func read(path string) (Settings, error) {
 	}
 	settings, err := decode(raw)
 	if err != nil {
-		return Settings{}, unreadable(path, err)
+		return Settings{}, decodeFault(path, err)
 	}
 	return settings, nil
 }
 
-func unreadable(path string, err error) error {
+func decodeFault(path string, err error) error {
 	const op = "prefs.read"
-	var newer *newerError
+	var newer *newerFormatError
 	if errors.As(err, &newer) {
 		return &fault.Fault{Code: fault.NewerFormat, Op: op, Err: err, Sentence: "The settings in " + path +
 			" were written by a newer Holdfast, so defaults are used and the file is left alone. Update Holdfast on this device."}
@@ -191,7 +191,7 @@ func write(path string, settings Settings) error {
 		". Check that the disk has room and that the folder can be written; the earlier settings are still there.")
 }
 
-// document is the file. Fields of the same format that this version does not know are carried over by encode.
+// document is the file's content. encode preserves fields that this version does not know.
 type document struct {
 	Version int `json:"version"`
 	Settings
@@ -203,9 +203,9 @@ const (
 	formatCurrent = formatFirst
 )
 
-type newerError struct{ version int }
+type newerFormatError struct{ version int }
 
-func (e *newerError) Error() string { return "format is newer than this program's" }
+func (e *newerFormatError) Error() string { return "format is newer than this program's" }
 
 func decode(raw []byte) (Settings, error) {
 	var head struct {
@@ -219,7 +219,7 @@ func decode(raw []byte) (Settings, error) {
 		return Settings{}, errors.New("not an object")
 	case head.Version == nil: // written by hand: the program always says which format it writes
 	case *head.Version > formatCurrent:
-		return Settings{}, &newerError{*head.Version}
+		return Settings{}, &newerFormatError{*head.Version}
 	case *head.Version < formatFirst:
 		return Settings{}, errors.New("no such format version")
 	}

@@ -77,7 +77,7 @@ func TestUnreadableFileIsLeftAlone(t *testing.T) {
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
 			path := filepath.Join(t.TempDir(), "settings.json")
-			put(t, path, c.content)
+			writeFile(t, path, c.content)
 			p, err := Open(path)
 			if fault.CodeOf(err) != c.code || !strings.HasSuffix(fault.SentenceOf(err), ".") {
 				t.Fatalf("want %s, got %v", c.code, err)
@@ -88,7 +88,7 @@ func TestUnreadableFileIsLeftAlone(t *testing.T) {
 			if p.Get().Theme != "dark" {
 				t.Fatal("the choice did not hold in memory")
 			}
-			if got := take(t, path); got != c.content {
+			if got := readFile(t, path); got != c.content {
 				t.Fatalf("the file became %q", got)
 			}
 		})
@@ -108,30 +108,30 @@ func TestFileDamagedWhileOpenIsLeftAlone(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	put(t, path, "{")
+	writeFile(t, path, "{")
 	if err := p.Update(func(s *Settings) { s.Theme = "dark" }); !fault.Is(err, fault.Corrupt) {
 		t.Fatalf("got %v", err)
 	}
-	if take(t, path) != "{" || p.Get() != Defaults() {
+	if readFile(t, path) != "{" || p.Get() != Defaults() {
 		t.Fatal("a failed update changed something")
 	}
 }
 
 func TestFolderThatCannotBeMadeKeepsTheSettings(t *testing.T) {
 	blocker := filepath.Join(t.TempDir(), "file")
-	put(t, blocker, "not a folder")
+	writeFile(t, blocker, "not a folder")
 	path := filepath.Join(blocker, "settings.json")
 	if err := write(path, Defaults()); !fault.Is(err, fault.Unavailable) {
 		t.Fatalf("got %v", err)
 	}
-	if take(t, blocker) != "not a folder" {
+	if readFile(t, blocker) != "not a folder" {
 		t.Fatal("the blocking file changed")
 	}
 }
 
 func TestFieldsOfAnotherVersionSurvive(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "settings.json")
-	put(t, path, `{"version":1,"theme":"dark","haptics":{"on":true}}`)
+	writeFile(t, path, `{"version":1,"theme":"dark","haptics":{"on":true}}`)
 	p, err := Open(path)
 	if err != nil {
 		t.Fatal(err)
@@ -140,7 +140,7 @@ func TestFieldsOfAnotherVersionSurvive(t *testing.T) {
 		t.Fatal(err)
 	}
 	var fields map[string]any
-	if err := json.Unmarshal([]byte(take(t, path)), &fields); err != nil {
+	if err := json.Unmarshal([]byte(readFile(t, path)), &fields); err != nil {
 		t.Fatal(err)
 	}
 	if fields["haptics"] == nil || fields["theme"] != "dark" || fields["density"] != "compact" {
@@ -205,14 +205,14 @@ func FuzzDecodeNeverPanics(f *testing.F) {
 	})
 }
 
-func put(t *testing.T, path, content string) {
+func writeFile(t *testing.T, path, content string) {
 	t.Helper()
 	if err := os.WriteFile(path, []byte(content), 0o600); err != nil {
 		t.Fatal(err)
 	}
 }
 
-func take(t *testing.T, path string) string {
+func readFile(t *testing.T, path string) string {
 	t.Helper()
 	raw, err := os.ReadFile(path)
 	if err != nil {
@@ -221,7 +221,7 @@ func take(t *testing.T, path string) string {
 	return string(raw)
 }
 
-// A file from before devices nearby were looked for means that they are, and whoever waits for a choice hears of it.
+// A file that predates the Nearby setting turns it on, and listeners are notified when it changes.
 func TestNearbyIsOnUntilSomebodyTurnsItOff(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "settings.json")
 	if err := os.WriteFile(path, []byte(`{"version":1,"theme":"dark"}`), 0o600); err != nil {
@@ -254,10 +254,10 @@ func TestNearbyIsOnUntilSomebodyTurnsItOff(t *testing.T) {
 	}
 }
 
-// TestAFileWrittenByHandNeedsOnlyWhatItChooses is for those who put one line into a folder before the first start.
+// Administrators may put a one-line settings file into a folder before the first start.
 func TestAFileWrittenByHandNeedsOnlyWhatItChooses(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "settings.json")
-	put(t, path, `{"keepLogDays": 10}`)
+	writeFile(t, path, `{"keepLogDays": 10}`)
 	p, err := Open(path)
 	want := Defaults()
 	want.KeepLogDays = 10

@@ -1,5 +1,5 @@
-// Package presence knows who has the records open that are open here, and who writes on them. It holds what was said lately and nothing else: who is silent
-// for a while has gone. Time is handed in.
+// Package presence tracks who else has the records open that are open on this device, and who is typing on them. It only holds recent
+// signals: a device that is silent for a while counts as gone. Callers pass in the time.
 package presence
 
 import (
@@ -9,149 +9,156 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// Word is what devices tell each other of a record. Numbers are only ever appended.
+// Signal is what devices tell each other about a record. The values are sent over the network, so new ones are only ever appended.
 type Word uint64
 
-// The words.
+// The signals.
 const (
 	Silence Word = 0
-	Opened  Word = 1 // and who else has it open is asked to say so
+	Opened  Word = 1 // also asks the others that have the record open to reply
 	Here    Word = 2
 	Writes  Word = 3
 	Left    Word = 4
 )
 
 const (
-	// staysFor is how long a record counts as open after its page last said so. Browsers let hidden pages speak once a minute.
-	staysFor = 90 * time.Second
-	// guestFor is how long somebody else is taken to be there after their last word, hereEvery how often this device says so.
-	guestFor, hereEvery = 150 * time.Second, 50 * time.Second
-	// writesFor is how long somebody writes after their last word about it, writesEvery how often it is said.
-	writesFor, writesEvery = 8 * time.Second, 3 * time.Second
-	// guestsMax bounds how many are remembered on one record.
-	guestsMax = 32
+	// pageTimeout is how long a record counts as open after its page's last signal. Browsers run the timers of hidden pages only once a
+	// minute.
+	pageTimeout = 90 * time.Second
+	// viewerTimeout is how long another device counts as present after its last signal. heartbeatInterval is how often this device
+	// sends one.
+	viewerTimeout, heartbeatInterval = 150 * time.Second, 50 * time.Second
+	// typingTimeout is how long somebody counts as typing after their last signal. typingInterval is how often that signal is sent.
+	typingTimeout, typingInterval = 8 * time.Second, 3 * time.Second
+	// viewersMax limits how many devices are tracked per record.
+	viewersMax = 32
 )
 
-// Guest is another device that has a record open.
-type Guest struct {
+// Viewer is another device that has a record open.
+type Viewer struct {
 	Device record.DeviceID
 	Writes bool
 }
 
-type guest struct{ seen, wrote time.Time }
+type viewerState struct{ seen, typed time.Time }
 
-type stay struct {
-	seen, said, wrote time.Time // said is zero until others were asked
-	guests            map[record.DeviceID]*guest
+// openRecord is the presence state of a record that is open on this device.
+type openRecord struct {
+	seen, sent, typed time.Time // sent is zero until the others have been asked
+	viewers           map[record.DeviceID]*viewerState
 }
 
-// Room holds all records that are open here. Its methods are safe for concurrent use.
+// Tracker holds the presence state of all records that are open on this device. It is safe for concurrent use.
 type Room struct {
 	mu   sync.Mutex
-	open map[record.ID]*stay
+	open map[record.ID]*openRecord
 }
 
-// New gives a room without anybody.
-func New() *Room { return &Room{open: map[record.ID]*stay{}} }
+// New returns an empty Tracker.
+func New() *Room { return &Room{open: map[record.ID]*openRecord{}} }
 
-// Say takes what the page of a record says, and gives what others have to be told: nothing but the question who is there, as long as nobody is.
-func (r *Room) Say(id record.ID, word Word, now time.Time) Word {
+// HandleLocal processes a signal from a record's page and returns the signal to send to other devices. While nobody else is present,
+// only the initial Opened is sent.
+func (r *Room) Say(id record.ID, signal Word, now time.Time) Word {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.forget(now)
+	r.expire(now)
 	own := r.open[id]
-	if word == Left {
+	if signal == Left {
 		delete(r.open, id)
-		if own == nil || len(own.guests) == 0 {
+		if own == nil || len(own.viewers) == 0 {
 			return Silence
 		}
 		return Left
 	}
 	if own == nil {
-		own = &stay{guests: map[record.DeviceID]*guest{}}
+		own = &openRecord{viewers: map[record.DeviceID]*viewerState{}}
 		r.open[id] = own
 	}
 	own.seen = now
 	switch {
-	case own.said.IsZero():
-		own.said = now
+	case own.sent.IsZero():
+		own.sent = now
 		return Opened
-	case len(own.guests) == 0:
+	case len(own.viewers) == 0:
 		return Silence
-	case word == Writes && now.Sub(own.wrote) >= writesEvery:
-		own.said, own.wrote = now, now
+	case signal == Writes && now.Sub(own.typed) >= typingInterval:
+		own.sent, own.typed = now, now
 		return Writes
-	case now.Sub(own.said) >= hereEvery:
-		own.said = now
+	case now.Sub(own.sent) >= heartbeatInterval:
+		own.sent = now
 		return Here
 	}
 	return Silence
 }
 
-// Hear takes another device's word on a record. It gives what that device is to be told, and whether who is there has changed.
-func (r *Room) Hear(id record.ID, device record.DeviceID, word Word, now time.Time) (answer Word, changed bool) {
+// HandleRemote processes another device's signal about a record. It returns the reply for that device, and whether the viewers or their
+// typing status changed.
+func (r *Room) Hear(id record.ID, device record.DeviceID, signal Word, now time.Time) (answer Word, changed bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.forget(now)
+	r.expire(now)
 	own := r.open[id]
 	if own == nil {
 		return Silence, false
 	}
-	before := own.guests[device]
-	if word == Left {
-		delete(own.guests, device)
+	before := own.viewers[device]
+	if signal == Left {
+		delete(own.viewers, device)
 		return Silence, before != nil
 	}
-	if before == nil && len(own.guests) >= guestsMax {
+	if before == nil && len(own.viewers) >= viewersMax {
 		return Silence, false
 	}
-	after := &guest{seen: now}
-	if word == Writes {
-		after.wrote = now
+	after := &viewerState{seen: now}
+	if signal == Writes {
+		after.typed = now
 	}
-	own.guests[device] = after
-	if word == Opened {
-		own.said = now
+	own.viewers[device] = after
+	if signal == Opened {
+		own.sent = now
 		answer = Here
 	}
-	return answer, before == nil || writing(before, now) != writing(after, now)
+	return answer, before == nil || isTyping(before, now) != isTyping(after, now)
 }
 
-// Others gives who else has a record open.
-func (r *Room) Others(id record.ID, now time.Time) []Guest {
+// Others returns the other devices that have a record open.
+func (r *Room) Others(id record.ID, now time.Time) []Viewer {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.forget(now)
-	var others []Guest
+	r.expire(now)
+	var others []Viewer
 	if own := r.open[id]; own != nil {
-		for device, guest := range own.guests {
-			others = append(others, Guest{device, writing(guest, now)})
+		for device, guest := range own.viewers {
+			others = append(others, Viewer{device, isTyping(guest, now)})
 		}
 	}
 	return others
 }
 
-// Met asks anew who has a record open, the next time that its page speaks: somebody else is connected.
+// PeerConnected makes the next signal of each open page ask again who else has its record open.
 func (r *Room) Met() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for _, own := range r.open {
-		own.said = time.Time{}
+		own.sent = time.Time{}
 	}
 }
 
-func writing(g *guest, now time.Time) bool { return !g.wrote.IsZero() && now.Sub(g.wrote) < writesFor }
+func isTyping(g *viewerState, now time.Time) bool {
+	return !g.typed.IsZero() && now.Sub(g.typed) < typingTimeout
+}
 
-// forget drops whoever was not heard of for long.
-func (r *Room) forget(now time.Time) {
+// expire drops the pages and viewers that have been silent for too long.
+func (r *Room) expire(now time.Time) {
 	for id, own := range r.open {
-		if now.Sub(own.seen) >= staysFor {
+		if now.Sub(own.seen) >= pageTimeout {
 			delete(r.open, id)
 			continue
 		}
-		for device, guest := range own.guests {
-			if now.Sub(guest.seen) >= guestFor {
-				delete(own.guests, device)
+		for device, guest := range own.viewers {
+			if now.Sub(guest.seen) >= viewerTimeout {
+				delete(own.viewers, device)
 			}
 		}
 	}

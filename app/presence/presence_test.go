@@ -8,21 +8,21 @@ import (
 	"holdfast/backend/engine/record"
 )
 
-// What two devices tell each other from opening a record to leaving it.
+// Follows the signals between two devices from opening a record to leaving it.
 func TestOnlyWhoIsNotAloneSaysAnything(t *testing.T) {
-	room, id, other := presence.New(), record.ID{1}, record.DeviceID{2}
+	tracker, id, other := presence.New(), record.ID{1}, record.DeviceID{2}
 	now := time.Date(2026, 3, 10, 9, 0, 0, 0, time.UTC)
-	say := func(after time.Duration, word, want presence.Word) {
+	say := func(after time.Duration, signal, want presence.Word) {
 		t.Helper()
 		now = now.Add(after)
-		if got := room.Say(id, word, now); got != want {
-			t.Errorf("at %s the page says %d, and others are told %d, want %d", now.Format(time.TimeOnly), word, got, want)
+		if got := tracker.Say(id, signal, now); got != want {
+			t.Errorf("at %s the page says %d, and others are told %d, want %d", now.Format(time.TimeOnly), signal, got, want)
 		}
 	}
-	hear := func(word, want presence.Word, changes bool) {
+	hear := func(signal, want presence.Word, changes bool) {
 		t.Helper()
-		if answer, changed := room.Hear(id, other, word, now); answer != want || changed != changes {
-			t.Errorf("at %s %d is answered with %d and changes: %v", now.Format(time.TimeOnly), word, answer, changed)
+		if answer, changed := tracker.Hear(id, other, signal, now); answer != want || changed != changes {
+			t.Errorf("at %s %d is answered with %d and changes: %v", now.Format(time.TimeOnly), signal, answer, changed)
 		}
 	}
 	hear(presence.Writes, presence.Silence, false) // it is not open here
@@ -31,36 +31,36 @@ func TestOnlyWhoIsNotAloneSaysAnything(t *testing.T) {
 	say(time.Second, presence.Writes, presence.Silence) // nobody is there to read it
 	hear(presence.Opened, presence.Here, true)
 	say(time.Second, presence.Writes, presence.Writes)
-	say(time.Second, presence.Writes, presence.Silence) // as said a second ago
+	say(time.Second, presence.Writes, presence.Silence) // already sent a second ago
 	hear(presence.Writes, presence.Silence, true)
 	hear(presence.Writes, presence.Silence, false)
-	if others := room.Others(id, now); len(others) != 1 || others[0] != (presence.Guest{Device: other, Writes: true}) {
+	if others := tracker.Others(id, now); len(others) != 1 || others[0] != (presence.Viewer{Device: other, Writes: true}) {
 		t.Errorf("there are %+v", others)
 	}
 	now = now.Add(8 * time.Second)
-	if others := room.Others(id, now); len(others) != 1 || others[0].Writes {
+	if others := tracker.Others(id, now); len(others) != 1 || others[0].Writes {
 		t.Errorf("eight seconds later there are %+v", others)
 	}
 	say(45*time.Second, presence.Opened, presence.Here)
-	room.Met()
+	tracker.Met()
 	say(time.Second, presence.Opened, presence.Opened)
 	hear(presence.Left, presence.Silence, true)
 	say(time.Second, presence.Left, presence.Silence)
 }
 
 func TestWhoIsSilentHasGone(t *testing.T) {
-	room, id := presence.New(), record.ID{1}
+	tracker, id := presence.New(), record.ID{1}
 	now := time.Date(2026, 3, 10, 9, 0, 0, 0, time.UTC)
-	room.Say(id, presence.Opened, now)
-	room.Hear(id, record.DeviceID{2}, presence.Here, now)
+	tracker.Say(id, presence.Opened, now)
+	tracker.Hear(id, record.DeviceID{2}, presence.Here, now)
 	for range 3 {
 		now = now.Add(50 * time.Second)
-		room.Say(id, presence.Opened, now)
+		tracker.Say(id, presence.Opened, now)
 	}
-	if others := room.Others(id, now); len(others) != 0 {
+	if others := tracker.Others(id, now); len(others) != 0 {
 		t.Errorf("after 150 seconds without a word there are %+v", others)
 	}
-	if room.Hear(id, record.DeviceID{3}, presence.Here, now); len(room.Others(id, now.Add(90*time.Second))) != 0 {
+	if tracker.Hear(id, record.DeviceID{3}, presence.Here, now); len(tracker.Others(id, now.Add(90*time.Second))) != 0 {
 		t.Error("a page that says nothing more is still open")
 	}
 }

@@ -14,32 +14,34 @@ import (
 	"holdfast/backend/engine/store"
 )
 
-// AsideBegins is how the folders are called that hold what a rollback replaced.
+// SetAsidePrefix starts the name of a folder that holds the data that a rollback replaced.
 const AsideBegins = "rolled-back-"
 
-// asideFile, in a copy on its way back, names that folder.
+// asideFile is a file in a copy that is being restored. It holds the name of the folder for the replaced data.
 const asideFile = "aside"
 
-// RollBack puts the copy in the place of the data, and gives where that lies now, as a data folder of its own. It fails with fault.NotFound without a copy
-// and with fault.InUse while Holdfast runs. What a power cut leaves undone, Prepare finishes.
+// RollBack replaces the data with the copy from before the upgrade, and returns the new path of the replaced data, which is a data
+// folder of its own. It fails with fault.NotFound without a copy, and with fault.InUse while Holdfast is running. Prepare completes a
+// rollback that a power cut interrupted.
 func RollBack(ctx context.Context, data string, now time.Time) (aside string, err error) {
 	if _, is := Kept(data); !is {
 		return "", fault.New(fault.NotFound, "upgrade.RollBack", "No copy from before an upgrade is in "+data+". "+
 			"One stays for 30 days, or until something is removed for good or the cluster is recovered. Restore a backup instead.")
 	}
-	held, err := store.Hold(filepath.Join(data, "store"))
+	lock, err := store.Hold(filepath.Join(data, "store"))
 	if err != nil {
 		return "", err
 	}
 	name := AsideBegins + now.UTC().Format("20060102T150405.000")
-	err = beginReturn(ctx, data, name)
-	if err := errors.Join(err, held.Close()); err != nil { // Windows moves no folder with an open file
+	err = beginRollback(ctx, data, name)
+	if err := errors.Join(err, lock.Close()); err != nil { // Windows cannot move a folder that has an open file
 		return "", err
 	}
-	return filepath.Join(data, name), finishReturn(data)
+	return filepath.Join(data, name), finishRollback(data)
 }
 
-func beginReturn(ctx context.Context, data, aside string) error {
+// beginRollback prepares the folder for the replaced data, and then commits to the rollback by renaming the copy.
+func beginRollback(ctx context.Context, data, aside string) error {
 	if err := copyTree(ctx, filepath.Join(data, "device"), filepath.Join(data, aside, "device")); err != nil {
 		return err
 	}
@@ -47,12 +49,13 @@ func beginReturn(ctx context.Context, data, aside string) error {
 	if err := diskfile.Replace(filepath.Join(kept, asideFile), []byte(aside), 0o600); err != nil {
 		return err
 	}
-	return diskfile.Rename(kept, filepath.Join(data, Folder, returningName))
+	return diskfile.Rename(kept, filepath.Join(data, Folder, restoringName))
 }
 
-// finishReturn can be repeated: while a part is still with the copy, the one in the data folder is the newer one.
-func finishReturn(data string) error {
-	returning := filepath.Join(data, Folder, returningName)
+// finishRollback swaps each part of the copy into place. It is idempotent: while a part is still in the copy, the one in the data
+// folder is the newer one.
+func finishRollback(data string) error {
+	returning := filepath.Join(data, Folder, restoringName)
 	aside, err := os.ReadFile(filepath.Join(returning, asideFile))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
@@ -60,7 +63,7 @@ func finishReturn(data string) error {
 	if err != nil {
 		return err
 	}
-	for _, part := range append(slices.Clone(copied), releaseFile) {
+	for _, part := range append(slices.Clone(copiedParts), releaseFile) {
 		older, place := filepath.Join(returning, part), filepath.Join(data, part)
 		if !exists(older) {
 			continue
@@ -74,7 +77,8 @@ func finishReturn(data string) error {
 			return err
 		}
 	}
-	if err := os.Remove(filepath.Join(returning, asideFile)); err != nil { // first: leftovers that cannot be removed must not stop every start
+	// first, so that leftovers that cannot be removed do not block every start
+	if err := os.Remove(filepath.Join(returning, asideFile)); err != nil {
 		return err
 	}
 	return Drop(data)

@@ -11,7 +11,8 @@ import (
 	"holdfast/backend/core/diskfile"
 )
 
-// copyTree copies a folder durably; one that is not there, not at all. It links nothing: Badger empties a table before it removes it.
+// copyTree copies a folder durably, and does nothing if it does not exist. It uses no hard links, because Badger truncates a table file
+// before removing it.
 func copyTree(ctx context.Context, from, to string) error {
 	entries, err := os.ReadDir(from)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -25,7 +26,7 @@ func copyTree(ctx context.Context, from, to string) error {
 		switch {
 		case entry.IsDir():
 			err = copyTree(ctx, source, target)
-		case entry.Name() != "LOCK": // Windows lets nobody read it
+		case entry.Name() != "LOCK": // Windows does not allow reading it
 			err = copyFile(source, target)
 		}
 		if err != nil {

@@ -1,4 +1,4 @@
-// Package upgrade copies a data folder before a newer release first opens it, and puts that copy back on wish.
+// Package upgrade copies a data folder before a newer release first opens it, and can roll back to that copy.
 package upgrade
 
 import (
@@ -17,72 +17,75 @@ import (
 	"holdfast/backend/engine/store"
 )
 
-// The parts of a data folder that belong here. A copy gets its name by one rename, so a power cut leaves a whole one or none.
+// This package's entries in a data folder. A copy gets its final name by one rename, so a power cut leaves either a complete copy or
+// none.
 const (
 	// Folder holds the copy.
-	Folder        = "upgrade"
-	releaseFile   = "release" // which release opened the data last
-	makingName    = "making"
-	copyName      = "copy"
-	returningName = "returning"
+	Folder          = "upgrade"
+	releaseFile     = "release" // holds the release that last opened the data
+	partialCopyName = "making"
+	copyName        = "copy"
+	restoringName   = "returning"
 )
 
-// KeptFor is how long a copy stays.
-const KeptFor = 30 * 24 * time.Hour
+// Retention is how long a copy is kept.
+const Retention = 30 * 24 * time.Hour
 
 // firstRelease wrote no releaseFile.
 const firstRelease = "0.1.0"
 
-// copied are the parts whose format a release may change. Lists and index are made anew from them; keys stay as they are now.
-var copied = []string{"store", "raft", "configuration.git", "configuration.kept"}
+// copiedParts are the parts whose format a release may change. List snapshots and the search index are rebuilt from them, and keys keep
+// their current state.
+var copiedParts = []string{"store", "raft", "configuration.git", "configuration.kept"}
 
 // Copy describes the data as it was before the last upgrade.
 type Copy struct {
-	Release string    `json:"release"` // that left it so
+	Release string    `json:"release"` // the release that last wrote the data
 	Made    time.Time `json:"made"`
 }
 
-// Kept gives the copy of a data folder; false where there is none.
+// FindCopy describes the copy in a data folder, or returns false if there is none.
 func Kept(data string) (Copy, bool) {
 	folder := filepath.Join(data, Folder, copyName)
 	info, err := os.Stat(filepath.Join(folder, releaseFile))
 	if err != nil {
 		return Copy{}, false
 	}
-	return Copy{releaseOf(folder), info.ModTime()}, true
+	return Copy{readRelease(folder), info.ModTime()}, true
 }
 
-// Drop removes the copy.
+// RemoveCopy deletes the copy.
 func Drop(data string) error {
-	err := os.Remove(filepath.Join(data, Folder, copyName, releaseFile)) // first: what is left of it is no copy
+	err := os.Remove(filepath.Join(data, Folder, copyName, releaseFile)) // first, so that a partly deleted copy is not taken for one
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
 	return os.RemoveAll(filepath.Join(data, Folder))
 }
 
-// Prepare precedes each opening of a data folder by a program, such as "0.2.0+1a2b3c4". One without a release number changes nothing. It fails as store.Hold
-// does, and where the copy cannot be made; the data is then as it was.
+// Prepare must be called before a data folder is opened. It completes an interrupted rollback, deletes an expired copy, and makes a
+// copy if version, such as "0.2.0+1a2b3c4", is newer than the release that last opened the data. A version without a release number
+// makes no copy. It fails as store.Hold does, or if the copy cannot be made, and then leaves the data unchanged.
 func Prepare(ctx context.Context, data, version string, now time.Time) error {
-	if err := finishReturn(data); err != nil {
+	if err := finishRollback(data); err != nil {
 		return err
 	}
-	if kept, is := Kept(data); is && now.Sub(kept.Made) > KeptFor {
+	if kept, is := Kept(data); is && now.Sub(kept.Made) > Retention {
 		if err := Drop(data); err != nil {
 			return err
 		}
 	}
 	release, _, _ := strings.Cut(version, "+")
-	before := releaseOf(data)
+	before := readRelease(data)
 	if !semver.IsValid("v"+release) || release == before {
 		return nil
 	}
 	if exists(filepath.Join(data, "store")) {
-		held, err := store.Hold(filepath.Join(data, "store"))
+		lock, err := store.Hold(filepath.Join(data, "store"))
 		if err != nil {
 			return err
 		}
-		defer held.Close()
+		defer lock.Close()
 		if semver.Compare("v"+release, "v"+before) > 0 && os.Getenv(skipVariable) == "" {
 			if err := makeCopy(ctx, data, before); err != nil {
 				return fault.Wrap(err, diskfile.Code(err), "upgrade.Prepare", "Before this version opens the data in "+data+" it makes a copy, which failed. "+
@@ -90,7 +93,7 @@ func Prepare(ctx context.Context, data, version string, now time.Time) error {
 			}
 		}
 	}
-	return noteRelease(data, release)
+	return writeRelease(data, release)
 }
 
 const skipVariable = "HOLDFAST_UPGRADE_WITHOUT_COPY"
@@ -99,19 +102,19 @@ func makeCopy(ctx context.Context, data, release string) error {
 	if err := Drop(data); err != nil {
 		return err
 	}
-	making := filepath.Join(data, Folder, makingName)
-	for _, part := range copied {
+	making := filepath.Join(data, Folder, partialCopyName)
+	for _, part := range copiedParts {
 		if err := copyTree(ctx, filepath.Join(data, part), filepath.Join(making, part)); err != nil {
 			return errors.Join(err, Drop(data))
 		}
 	}
-	if err := noteRelease(making, release); err != nil {
+	if err := writeRelease(making, release); err != nil {
 		return err
 	}
 	return diskfile.Rename(making, filepath.Join(data, Folder, copyName))
 }
 
-func releaseOf(folder string) string {
+func readRelease(folder string) string {
 	raw, err := os.ReadFile(filepath.Join(folder, releaseFile))
 	if release := strings.TrimSpace(string(raw)); err == nil && semver.IsValid("v"+release) {
 		return release
@@ -119,7 +122,7 @@ func releaseOf(folder string) string {
 	return firstRelease
 }
 
-func noteRelease(folder, release string) error {
+func writeRelease(folder, release string) error {
 	return diskfile.Replace(filepath.Join(folder, releaseFile), []byte(release+"\n"), 0o600)
 }
 

@@ -17,48 +17,48 @@ func must(t *testing.T, err error) {
 	}
 }
 
-func write(t *testing.T, data, text string) {
-	for _, part := range append([]string{"device"}, copied...) {
+func writeParts(t *testing.T, data, text string) {
+	for _, part := range append([]string{"device"}, copiedParts...) {
 		must(t, os.MkdirAll(filepath.Join(data, part), 0o700))
 		must(t, os.WriteFile(filepath.Join(data, part, "file"), []byte(text), 0o600))
 	}
 }
 
-func holds(t *testing.T, data, want string) {
+func expectParts(t *testing.T, data, want string) {
 	t.Helper()
-	for _, part := range copied {
+	for _, part := range copiedParts {
 		if got, err := os.ReadFile(filepath.Join(data, part, "file")); string(got) != want {
 			t.Errorf("%s holds %q, not %q: %v", part, got, want, err)
 		}
 	}
 }
 
-func upgraded(t *testing.T) string {
+func upgradedFolder(t *testing.T) string {
 	data := t.TempDir()
-	write(t, data, "before")
+	writeParts(t, data, "before")
 	must(t, Prepare(t.Context(), data, "0.9.0+abc", time.Now()))
-	write(t, data, "after")
+	writeParts(t, data, "after")
 	return data
 }
 
 func TestOnlyANewerReleaseMakesACopy(t *testing.T) {
 	for version, want := range map[string]string{"dev": "before", "0.9.0+def": "before", "0.8.0": "before", "0.10.0": "after"} {
-		data := upgraded(t)
+		data := upgradedFolder(t)
 		must(t, Prepare(t.Context(), data, version, time.Now()))
-		holds(t, filepath.Join(data, Folder, copyName), want)
+		expectParts(t, filepath.Join(data, Folder, copyName), want)
 	}
 }
 
 func TestACopyGoesAfterItsTime(t *testing.T) {
-	data := upgraded(t)
-	must(t, Prepare(t.Context(), data, "0.9.0", time.Now().Add(KeptFor+time.Hour)))
+	data := upgradedFolder(t)
+	must(t, Prepare(t.Context(), data, "0.9.0", time.Now().Add(Retention+time.Hour)))
 	if _, err := RollBack(t.Context(), data, time.Now()); !fault.Is(err, fault.NotFound) || exists(filepath.Join(data, Folder)) {
 		t.Errorf("it is still there: %v", err)
 	}
 }
 
 func TestNothingIsCopiedOrPutBackUnderARunningProgram(t *testing.T) {
-	data := upgraded(t)
+	data := upgradedFolder(t)
 	held, err := store.Hold(filepath.Join(data, "store"))
 	must(t, err)
 	defer held.Close()
@@ -66,23 +66,23 @@ func TestNothingIsCopiedOrPutBackUnderARunningProgram(t *testing.T) {
 	if preparing := Prepare(t.Context(), data, "1.0.0", time.Now()); !fault.Is(err, fault.InUse) || !fault.Is(preparing, fault.InUse) {
 		t.Error(err, preparing)
 	}
-	holds(t, data, "after")
+	expectParts(t, data, "after")
 }
 
 func TestARollbackThatIsCutOffIsFinished(t *testing.T) {
-	for done := range 2*len(copied) + 1 {
-		data := upgraded(t)
-		must(t, beginReturn(t.Context(), data, "aside"))
+	for done := range 2*len(copiedParts) + 1 {
+		data := upgradedFolder(t)
+		must(t, beginRollback(t.Context(), data, "aside"))
 		for step := range done {
-			part := copied[step/2]
+			part := copiedParts[step/2]
 			if step%2 == 0 {
 				must(t, os.Rename(filepath.Join(data, part), filepath.Join(data, "aside", part)))
 			} else {
-				must(t, os.Rename(filepath.Join(data, Folder, returningName, part), filepath.Join(data, part)))
+				must(t, os.Rename(filepath.Join(data, Folder, restoringName, part), filepath.Join(data, part)))
 			}
 		}
 		must(t, Prepare(t.Context(), data, "dev", time.Now()))
-		holds(t, data, "before")
-		holds(t, filepath.Join(data, "aside"), "after")
+		expectParts(t, data, "before")
+		expectParts(t, filepath.Join(data, "aside"), "after")
 	}
 }

@@ -10,40 +10,40 @@ import (
 )
 
 const (
-	format     = 1
-	idBytes    = 16
-	fileMode   = 0o600
-	folderMode = 0o700
+	formatVersion = 1
+	idBytes       = 16
+	fileMode      = 0o600
+	folderMode    = 0o700
 )
 
-// file is what vault.json holds. Exactly one of Keyring and Passphrase is there.
-type file struct {
+// vaultFile is the content of vault.json. Exactly one of Keyring and Passphrase is set.
+type vaultFile struct {
 	Format     int             `json:"format"`
 	ID         []byte          `json:"id"` // names the secret in the keyring and ties the sealed keys to this file
-	Keyring    *sealed         `json:"keyring,omitempty"`
+	Keyring    *sealedKey      `json:"keyring,omitempty"`
 	Passphrase *passphraseSeal `json:"passphrase,omitempty"`
-	Recovery   *sealed         `json:"recovery"`
-	// Checksum is the SHA-256 of the file without it: it tells damage from a wrong secret.
+	Recovery   *sealedKey      `json:"recovery"`
+	// Checksum is the SHA-256 of the file without this field. It distinguishes damage from a wrong secret.
 	Checksum []byte `json:"checksum,omitempty"`
 }
 
-// sealed is the folder's key, encrypted with another one: nonce and ciphertext.
-type sealed struct {
+// sealedKey is the folder's key, encrypted with another key: the nonce followed by the ciphertext.
+type sealedKey struct {
 	Key []byte `json:"key"`
 }
 
-// passphraseSeal keeps how the passphrase was stretched, so that later versions may ask for more.
+// passphraseSeal stores the Argon2 parameters with the sealed key, so that later versions can raise them.
 type passphraseSeal struct {
-	sealed
+	sealedKey
 	Salt      []byte `json:"salt"`
 	MemoryKiB uint32 `json:"memoryKiB"`
 	Passes    uint32 `json:"passes"`
 	Lanes     uint8  `json:"lanes"`
 }
 
-func path(folder string) string { return filepath.Join(folder, "device", "vault.json") }
+func vaultPath(folder string) string { return filepath.Join(folder, "device", "vault.json") }
 
-func (f file) checksum() ([]byte, error) {
+func (f vaultFile) checksum() ([]byte, error) {
 	f.Checksum = nil
 	raw, err := json.Marshal(f)
 	if err != nil {
@@ -53,7 +53,7 @@ func (f file) checksum() ([]byte, error) {
 	return sum[:], nil
 }
 
-func (f *file) encode() ([]byte, error) {
+func (f *vaultFile) encode() ([]byte, error) {
 	sum, err := f.checksum()
 	if err != nil {
 		return nil, err
@@ -63,8 +63,8 @@ func (f *file) encode() ([]byte, error) {
 	return append(raw, '\n'), err
 }
 
-// decode reads a vault's content. A newer one is told by its format alone: nothing else of it needs to be known.
-func decode(raw []byte, path string) (*file, error) {
+// decode parses and verifies a vault file. A newer file is recognised by its format number alone.
+func decode(raw []byte, path string) (*vaultFile, error) {
 	const op = "vault.Open"
 	damaged := func(err error) error {
 		return &fault.Fault{
@@ -80,14 +80,14 @@ func decode(raw []byte, path string) (*file, error) {
 	if err := json.Unmarshal(raw, &version); err != nil {
 		return nil, damaged(err)
 	}
-	if version.Format > format {
+	if version.Format > formatVersion {
 		return nil, fault.New(
 			fault.NewerFormat,
 			op,
 			"This data folder was encrypted by a newer Holdfast. Install that version or a later one; nothing was changed.",
 		)
 	}
-	var f file
+	var f vaultFile
 	if err := json.Unmarshal(raw, &f); err != nil {
 		return nil, damaged(err)
 	}
@@ -95,19 +95,19 @@ func decode(raw []byte, path string) (*file, error) {
 	if err != nil {
 		return nil, err
 	}
-	if !bytes.Equal(sum, f.Checksum) || !f.sound() {
+	if !bytes.Equal(sum, f.Checksum) || !f.isValid() {
 		return nil, damaged(nil)
 	}
-	// Base64 reads some damaged letters as if nothing were wrong: only the very bytes that were written are whole.
+	// Base64 decoding tolerates some damaged characters, so only an exact re-encoding proves the file intact.
 	if written, err := f.encode(); err != nil || !bytes.Equal(bytes.TrimSpace(written), bytes.TrimSpace(raw)) {
 		return nil, damaged(err)
 	}
 	return &f, nil
 }
 
-func (f *file) sound() bool {
+func (f *vaultFile) isValid() bool {
 	if f.Format < 1 || len(f.ID) != idBytes || f.Recovery == nil || (f.Keyring == nil) == (f.Passphrase == nil) {
 		return false
 	}
-	return f.Passphrase == nil || f.Passphrase.bounded()
+	return f.Passphrase == nil || f.Passphrase.hasSafeParameters()
 }

@@ -17,11 +17,11 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// PassphraseRunesMin is how many characters a passphrase has at least.
+// PassphraseRunesMin is the minimum length of a passphrase, in characters.
 const PassphraseRunesMin = 12
 
-// How a passphrase is stretched: the second choice of RFC 9106, for computers with little memory. A file that asks for less than the least, or
-// for so much that opening it would exhaust a laptop, was not written by Holdfast.
+// The Argon2id parameters are the second recommendation of RFC 9106, for computers with little memory. A file that asks for less than
+// the minimum, or for so much that opening it would exhaust a laptop, was not written by Holdfast.
 const (
 	argonMemoryKiB    = 64 << 10
 	argonMemoryKiBMin = 32 << 10
@@ -34,28 +34,28 @@ const (
 	secretBytes       = 32
 )
 
-// What a sealed key was sealed by; it is part of what is authenticated, so that one cannot stand in for another.
+// The purpose of a sealed key is authenticated with it, so that one cannot be substituted for another.
 const (
-	byKeyring    = "holdfast vault 1 keyring"
-	byPassphrase = "holdfast vault 1 passphrase"
-	byRecovery   = "holdfast vault 1 recovery"
+	purposeKeyring    = "holdfast vault 1 keyring"
+	purposePassphrase = "holdfast vault 1 passphrase"
+	purposeRecovery   = "holdfast vault 1 recovery"
 )
 
-var errOpen = errors.New("the sealed key does not open")
+var errUnseal = errors.New("the sealed key does not open")
 
-// sealer makes the sealed keys of one file.
+// sealer creates the sealed keys of one vault file.
 type sealer struct {
 	random  io.Reader
 	keyring Keyring
 }
 
-// daily seals key as wished and drops the way that was there before.
-func (s *sealer) daily(f *file, key []byte, wish Wish) error {
-	if wish.Passphrase != "" {
-		return s.passphrase(f, key, wish.Passphrase)
+// sealPrimary seals key with a passphrase or with a new secret in the keyring, replacing the previous method.
+func (s *sealer) sealPrimary(f *vaultFile, key []byte, options Wish) error {
+	if options.Passphrase != "" {
+		return s.sealWithPassphrase(f, key, options.Passphrase)
 	}
 	secret := make([]byte, secretBytes)
-	if err := fill(s.random, secret); err != nil {
+	if err := fillRandom(s.random, secret); err != nil {
 		return err
 	}
 	missing := func(err error) error {
@@ -71,22 +71,22 @@ func (s *sealer) daily(f *file, key []byte, wish Wish) error {
 		return missing(nil)
 	}
 	text := base64.RawStdEncoding.EncodeToString(secret)
-	if err := s.keyring.Set(f.name(), text); err != nil {
+	if err := s.keyring.Set(f.keyringName(), text); err != nil {
 		return missing(err)
 	}
-	// A keyring that forgets at once would lock the folder behind its recovery code.
-	if kept, err := s.keyring.Get(f.name()); err != nil || kept != text {
+	// With a keyring that does not retain the secret, only the recovery code would open the folder.
+	if kept, err := s.keyring.Get(f.keyringName()); err != nil || kept != text {
 		return missing(errors.Join(err, errors.New("the keyring did not keep the secret")))
 	}
-	box, err := s.seal(secret, key, f.ID, byKeyring)
-	f.Keyring, f.Passphrase = &sealed{Key: box}, nil
+	box, err := s.seal(secret, key, f.ID, purposeKeyring)
+	f.Keyring, f.Passphrase = &sealedKey{Key: box}, nil
 	return err
 }
 
-// name is what the keyring knows the folder's secret by.
-func (f *file) name() string { return "data folder " + hex.EncodeToString(f.ID) }
+// keyringName returns the name of the folder's secret in the keyring.
+func (f *vaultFile) keyringName() string { return "data folder " + hex.EncodeToString(f.ID) }
 
-func (s *sealer) passphrase(f *file, key []byte, passphrase string) error {
+func (s *sealer) sealWithPassphrase(f *vaultFile, key []byte, passphrase string) error {
 	if utf8.RuneCountInString(passphrase) < PassphraseRunesMin {
 		return fault.Newf(
 			fault.Invalid,
@@ -96,72 +96,74 @@ func (s *sealer) passphrase(f *file, key []byte, passphrase string) error {
 		)
 	}
 	p := &passphraseSeal{Salt: make([]byte, saltBytes), MemoryKiB: argonMemoryKiB, Passes: argonPasses, Lanes: argonLanes}
-	if err := fill(s.random, p.Salt); err != nil {
+	if err := fillRandom(s.random, p.Salt); err != nil {
 		return err
 	}
-	box, err := s.seal(p.stretch(passphrase), key, f.ID, byPassphrase)
+	box, err := s.seal(p.deriveKey(passphrase), key, f.ID, purposePassphrase)
 	p.Key = box
 	f.Keyring, f.Passphrase = nil, p
 	return err
 }
 
-func (s *sealer) recovery(f *file, key []byte) (string, error) {
+// sealWithRecoveryCode seals key with a new recovery code, which it returns formatted.
+func (s *sealer) sealWithRecoveryCode(f *vaultFile, key []byte) (string, error) {
 	code := make([]byte, codeBytes)
-	if err := fill(s.random, code); err != nil {
+	if err := fillRandom(s.random, code); err != nil {
 		return "", err
 	}
-	own, err := expand(code, f.ID)
+	own, err := deriveRecoveryKey(code, f.ID)
 	if err != nil {
 		return "", err
 	}
-	box, err := s.seal(own, key, f.ID, byRecovery)
-	f.Recovery = &sealed{Key: box}
-	return spell(code), err
+	box, err := s.seal(own, key, f.ID, purposeRecovery)
+	f.Recovery = &sealedKey{Key: box}
+	return formatRecoveryCode(code), err
 }
 
-// stretch turns a passphrase into a key. Keyboards write the same letter in different ways, so it is normalised first.
-func (p *passphraseSeal) stretch(passphrase string) []byte {
+// deriveKey turns a passphrase into a key. It normalises the passphrase first, because keyboards encode the same letter in different
+// ways.
+func (p *passphraseSeal) deriveKey(passphrase string) []byte {
 	return argon2.IDKey(norm.NFC.Bytes([]byte(passphrase)), p.Salt, p.Passes, p.MemoryKiB, p.Lanes, KeyBytes)
 }
 
-func (p *passphraseSeal) bounded() bool {
+func (p *passphraseSeal) hasSafeParameters() bool {
 	return len(p.Salt) == saltBytes && p.Lanes > 0 && p.MemoryKiB >= argonMemoryKiBMin && p.MemoryKiB <= argonMemoryKiBMax &&
 		p.Passes >= argonPassesMin && p.Passes <= argonPassesMax
 }
 
-// expand turns a recovery code, which is random, into a key.
-func expand(code, id []byte) ([]byte, error) {
-	return hkdf.Key(sha256.New, code, id, byRecovery, KeyBytes)
+// deriveRecoveryKey turns a recovery code, which is already random, into a key.
+func deriveRecoveryKey(code, id []byte) ([]byte, error) {
+	return hkdf.Key(sha256.New, code, id, purposeRecovery, KeyBytes)
 }
 
 func (s *sealer) seal(with, key, id []byte, purpose string) ([]byte, error) {
-	box, err := boxOf(with)
+	box, err := newAEAD(with)
 	if err != nil {
 		return nil, err
 	}
 	nonce := make([]byte, box.NonceSize())
-	if err := fill(s.random, nonce); err != nil {
+	if err := fillRandom(s.random, nonce); err != nil {
 		return nil, err
 	}
 	return box.Seal(nonce, nonce, key, append([]byte(purpose), id...)), nil
 }
 
 func unseal(with, content, id []byte, purpose string) ([]byte, error) {
-	box, err := boxOf(with)
+	box, err := newAEAD(with)
 	if err != nil {
 		return nil, err
 	}
 	if len(content) < box.NonceSize() {
-		return nil, errOpen
+		return nil, errUnseal
 	}
 	key, err := box.Open(nil, content[:box.NonceSize()], content[box.NonceSize():], append([]byte(purpose), id...))
 	if err != nil || len(key) != KeyBytes {
-		return nil, errOpen
+		return nil, errUnseal
 	}
 	return key, nil
 }
 
-func boxOf(key []byte) (cipher.AEAD, error) {
+func newAEAD(key []byte) (cipher.AEAD, error) {
 	block, err := aes.NewCipher(key)
 	if err != nil {
 		return nil, err
@@ -169,58 +171,58 @@ func boxOf(key []byte) (cipher.AEAD, error) {
 	return cipher.NewGCM(block)
 }
 
-const useRecovery = "open it once with the recovery code that was shown when it was made (--recovery-code, or HOLDFAST_RECOVERY_CODE)"
+const recoveryHint = "open it once with the recovery code that was shown when it was made (--recovery-code, or HOLDFAST_RECOVERY_CODE)"
 
-// byDaily opens the key the way the folder was made to open.
-func (f *file) byDaily(means Means) ([]byte, error) {
+// unsealPrimary unseals the key with the passphrase or the keyring, whichever the folder uses.
+func (f *vaultFile) unsealPrimary(credentials Means) ([]byte, error) {
 	const op = "vault.Open"
 	if p := f.Passphrase; p != nil {
-		if means.Passphrase == "" {
+		if credentials.Passphrase == "" {
 			return nil, fault.New(
 				PassphraseMissing,
 				op,
-				"This data folder is encrypted with a passphrase: set it in HOLDFAST_PASSPHRASE, or "+useRecovery+". Nothing was changed.",
+				"This data folder is encrypted with a passphrase: set it in HOLDFAST_PASSPHRASE, or "+recoveryHint+". Nothing was changed.",
 			)
 		}
-		key, err := unseal(p.stretch(means.Passphrase), p.Key, f.ID, byPassphrase)
+		key, err := unseal(p.deriveKey(credentials.Passphrase), p.Key, f.ID, purposePassphrase)
 		return key, fault.Wrap(
 			err,
 			PassphraseWrong,
 			op,
-			"The passphrase in HOLDFAST_PASSPHRASE does not open this data folder. Correct it, or "+useRecovery+". Nothing was changed.",
+			"The passphrase in HOLDFAST_PASSPHRASE does not open this data folder. Correct it, or "+recoveryHint+". Nothing was changed.",
 		)
 	}
-	missing := "This data folder's secret lies in a keyring that cannot be reached. Log in to the desktop that has it and unlock the keyring, or " + useRecovery + ". Nothing was changed."
-	if means.Keyring == nil {
+	missing := "This data folder's secret lies in a keyring that cannot be reached. Log in to the desktop that has it and unlock the keyring, or " + recoveryHint + ". Nothing was changed."
+	if credentials.Keyring == nil {
 		return nil, fault.New(KeyringMissing, op, missing)
 	}
-	text, err := means.Keyring.Get(f.name())
+	text, err := credentials.Keyring.Get(f.keyringName())
 	if err != nil && !errors.Is(err, ErrNoSecret) {
 		return nil, fault.Wrap(err, KeyringMissing, op, missing)
 	}
 	var key []byte
 	if err == nil {
-		key, err = unsealText(text, f)
+		key, err = unsealWithKeyringSecret(text, f)
 	}
 	return key, fault.Wrap(
 		err,
 		KeyringChanged,
 		op,
-		"The keyring of this computer does not hold this data folder's secret any more: "+useRecovery+". Nothing was changed.",
+		"The keyring of this computer does not hold this data folder's secret any more: "+recoveryHint+". Nothing was changed.",
 	)
 }
 
-func unsealText(text string, f *file) ([]byte, error) {
+func unsealWithKeyringSecret(text string, f *vaultFile) ([]byte, error) {
 	secret, err := base64.RawStdEncoding.DecodeString(text)
 	if err != nil || len(secret) != secretBytes {
-		return nil, errOpen
+		return nil, errUnseal
 	}
-	return unseal(secret, f.Keyring.Key, f.ID, byKeyring)
+	return unseal(secret, f.Keyring.Key, f.ID, purposeKeyring)
 }
 
-func (f *file) byRecovery(text string) ([]byte, error) {
+func (f *vaultFile) unsealWithRecoveryCode(text string) ([]byte, error) {
 	const op = "vault.Open"
-	code, err := readCode(text)
+	code, err := parseRecoveryCode(text)
 	if err != nil {
 		return nil, fault.Wrap(
 			err,
@@ -229,11 +231,11 @@ func (f *file) byRecovery(text string) ([]byte, error) {
 			"The recovery code has a typing mistake. Compare it with your note: eight groups of four letters and digits. Nothing was changed.",
 		)
 	}
-	own, err := expand(code, f.ID)
+	own, err := deriveRecoveryKey(code, f.ID)
 	if err != nil {
 		return nil, err
 	}
-	key, err := unseal(own, f.Recovery.Key, f.ID, byRecovery)
+	key, err := unseal(own, f.Recovery.Key, f.ID, purposeRecovery)
 	return key, fault.Wrap(
 		err,
 		RecoveryWrong,

@@ -6,7 +6,7 @@ import (
 	"github.com/zalando/go-keyring"
 )
 
-// System is the keyring of the person who is logged in: Credential Manager on Windows, Keychain on macOS, the Secret Service on Linux.
+// SystemKeyring is the keyring of the logged-in user: Credential Manager on Windows, Keychain on macOS, the Secret Service on Linux.
 type System struct{}
 
 const service = "Holdfast"

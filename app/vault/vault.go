@@ -1,5 +1,5 @@
-// Package vault keeps the key that a data folder is encrypted with. The key is random; the folder holds it only sealed: by a secret in the operating system's
-// keyring or by a passphrase, and always by a recovery code as well.
+// Package vault stores the key that a data folder is encrypted with. The key is random, and the folder only holds it sealed: with a
+// secret in the operating system's keyring or with a passphrase, and always with a recovery code as well.
 package vault
 
 import (
@@ -14,141 +14,142 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// What can be wrong with the means to open a folder. None of these changes anything.
+// The error codes for credentials that do not open a folder. Nothing has been changed when one is returned.
 const (
 	KeyringMissing    fault.Code = "keyring_missing"    // the computer has no keyring, or it cannot be reached
 	KeyringChanged    fault.Code = "keyring_changed"    // the keyring does not hold this folder's secret any more
 	PassphraseMissing fault.Code = "passphrase_missing" // the folder opens with a passphrase and none was given
 	PassphraseWrong   fault.Code = "passphrase_wrong"
 	RecoveryWrong     fault.Code = "recovery_wrong" // mistyped, or another folder's
-	// PassphraseUnconfirmed: a passphrase that is not the folder's came with the recovery code. It may be mistyped, so it becomes the folder's only when it
-	// comes twice.
+	// PassphraseUnconfirmed means that a new passphrase came with the recovery code. It may be mistyped, so it is only accepted when it
+	// is given twice.
 	PassphraseUnconfirmed fault.Code = "passphrase_unconfirmed"
 )
 
 // KeyBytes is the length of a folder's key.
 const KeyBytes = 32
 
-// ErrNoSecret is what Keyring.Get answers when the keyring works and has nothing under the name.
+// ErrNoSecret is returned by Keyring.Get if the keyring works but has nothing under the name.
 var ErrNoSecret = errors.New("no such secret")
 
-// Keyring is the operating system's store of secrets. Each error but ErrNoSecret means that it cannot be used now.
+// Keyring is the operating system's store of secrets. Any error other than ErrNoSecret means that it is unavailable.
 type Keyring interface {
-	// Get gives the secret kept under name; ErrNoSecret when there is none.
+	// Get returns the secret stored under name, or ErrNoSecret.
 	Get(name string) (string, error)
-	// Set keeps secret under name in place of what was there.
+	// Set stores secret under name, replacing any previous one.
 	Set(name, secret string) error
 }
 
-// Wish says how a folder is to open from day to day.
+// Options say how a folder is normally unlocked.
 type Wish struct {
-	Passphrase string // at least PassphraseRunesMin characters; empty: the keyring
+	Passphrase string // at least PassphraseRunesMin characters; if empty, the keyring is used
 }
 
-// Means is what may open a folder. Recovery comes first, then whichever of the others the folder was made with.
+// Credentials hold whatever may open a folder. Recovery is used if it is set, and otherwise the method that the folder was created
+// with.
 type Means struct {
-	Keyring    Keyring // nil: this computer has none
+	Keyring    Keyring // nil if this computer has none
 	Passphrase string
-	Again      string // beside Recovery: Passphrase once more, where it is to become the folder's new one
+	Again      string // repeats Passphrase, to set it as the new one when Recovery is used
 	Recovery   string
 }
 
-// Exists reports whether the data folder has a vault: whether it is encrypted.
+// Exists reports whether the data folder has a vault, and so is encrypted.
 func Exists(folder string) (bool, error) {
-	_, err := os.Stat(path(folder))
+	_, err := os.Stat(vaultPath(folder))
 	if errors.Is(err, fs.ErrNotExist) {
-		_, err = os.Stat(path(folder) + diskfile.SpareEnding)
+		_, err = os.Stat(vaultPath(folder) + diskfile.SpareEnding)
 	}
 	if errors.Is(err, fs.ErrNotExist) {
 		return false, nil
 	}
-	return err == nil, unreadable(err, "vault.Exists", folder)
+	return err == nil, readFault(err, "vault.Exists", folder)
 }
 
-// Create gives a data folder a new key and the recovery code that opens it too, which is kept nowhere. Faults: fault.Conflict (there is a vault already),
-// KeyringMissing, fault.Invalid (a passphrase that is too short), and those of diskfile.
-func Create(folder string, wish Wish, keyring Keyring, random io.Reader) (key []byte, recovery string, err error) {
+// Create generates a data folder's key, and a recovery code that is not stored anywhere. It fails with fault.Conflict if there is a
+// vault already, with KeyringMissing, with fault.Invalid if the passphrase is too short, and with the errors of diskfile.
+func Create(folder string, options Wish, keyring Keyring, random io.Reader) (key []byte, recovery string, err error) {
 	const op = "vault.Create"
 	exists, err := Exists(folder)
 	if err == nil && exists {
-		err = existing(op)
+		err = alreadyEncryptedFault(op)
 	}
 	if err != nil {
 		return nil, "", err
 	}
 	key = make([]byte, KeyBytes)
 	id := make([]byte, idBytes)
-	if err := fill(random, key, id); err != nil {
+	if err := fillRandom(random, key, id); err != nil {
 		return nil, "", err
 	}
 	s := &sealer{random: random, keyring: keyring}
-	content := &file{Format: format, ID: id}
-	if err := s.daily(content, key, wish); err != nil {
+	content := &vaultFile{Format: formatVersion, ID: id}
+	if err := s.sealPrimary(content, key, options); err != nil {
 		return nil, "", err
 	}
-	if recovery, err = s.recovery(content, key); err != nil {
+	if recovery, err = s.sealWithRecoveryCode(content, key); err != nil {
 		return nil, "", err
 	}
 	raw, err := content.encode()
 	if err != nil {
 		return nil, "", err
 	}
-	if err := os.MkdirAll(filepath.Dir(path(folder)), folderMode); err != nil {
+	if err := os.MkdirAll(filepath.Dir(vaultPath(folder)), folderMode); err != nil {
 		return nil, "", fault.Wrap(err, diskfile.Code(err), op, "The data folder "+folder+" cannot be written. Check its permissions.")
 	}
-	err = diskfile.Create(path(folder), raw, fileMode)
+	err = diskfile.Create(vaultPath(folder), raw, fileMode)
 	if errors.Is(err, fs.ErrExist) {
-		return nil, "", existing(op)
+		return nil, "", alreadyEncryptedFault(op)
 	}
-	diskfile.KeepSpare(path(folder), fileMode)
+	diskfile.KeepSpare(vaultPath(folder), fileMode)
 	return key, recovery, err
 }
 
-func existing(op string) error {
+func alreadyEncryptedFault(op string) error {
 	return fault.New(fault.Conflict, op, "This data folder is encrypted already. Use another folder, or open this one.")
 }
 
-// Open gives a data folder's key and changes nothing. Faults: the codes of this package, fault.NotFound (no vault), fault.Corrupt, fault.NewerFormat,
-// fault.ReadOnly.
-func Open(folder string, means Means) ([]byte, error) {
+// Open returns a data folder's key and changes nothing. It fails with the codes of this package, fault.NotFound if there is no vault,
+// fault.Corrupt, fault.NewerFormat or fault.ReadOnly.
+func Open(folder string, credentials Means) ([]byte, error) {
 	content, err := read(folder)
 	if err != nil {
 		return nil, err
 	}
-	if means.Recovery != "" {
-		return content.byRecovery(means.Recovery)
+	if credentials.Recovery != "" {
+		return content.unsealWithRecoveryCode(credentials.Recovery)
 	}
-	return content.byDaily(means)
+	return content.unsealPrimary(credentials)
 }
 
-// Renew lets a folder that needed its recovery code open without it again: with the passphrase of means where there is one, with a new secret in the keyring
-// otherwise. It does nothing when the folder opens without the code. Key and recovery code stay as they are. A passphrase that means does not hold twice is
-// refused as PassphraseUnconfirmed.
-func Renew(folder string, means Means, random io.Reader) error {
+// Reseal lets a folder that needed its recovery code open without it again: with the given passphrase if there is one, and otherwise
+// with a new secret in the keyring. It does nothing if the folder already opens without the code. The key and the recovery code stay
+// the same. A passphrase that is not given twice fails with PassphraseUnconfirmed.
+func Renew(folder string, credentials Means, random io.Reader) error {
 	content, err := read(folder)
 	if err != nil {
 		return err
 	}
-	if _, err := content.byDaily(means); err == nil {
+	if _, err := content.unsealPrimary(credentials); err == nil {
 		return nil
 	}
-	key, err := content.byRecovery(means.Recovery)
+	key, err := content.unsealWithRecoveryCode(credentials.Recovery)
 	if err != nil {
 		return err
 	}
-	if means.Passphrase != means.Again {
-		return unconfirmed(content.Passphrase != nil)
+	if credentials.Passphrase != credentials.Again {
+		return unconfirmedPassphraseFault(content.Passphrase != nil)
 	}
-	s := &sealer{random: random, keyring: means.Keyring}
-	if err := s.daily(content, key, Wish{Passphrase: means.Passphrase}); err != nil {
+	s := &sealer{random: random, keyring: credentials.Keyring}
+	if err := s.sealPrimary(content, key, Wish{Passphrase: credentials.Passphrase}); err != nil {
 		return err
 	}
 	return write(folder, content)
 }
 
-func unconfirmed(other bool) error {
+func unconfirmedPassphraseFault(hasPassphrase bool) error {
 	found := "The passphrase in HOLDFAST_PASSPHRASE does not open this data folder"
-	if !other {
+	if !hasPassphrase {
 		found = "This data folder opens with a keyring, and HOLDFAST_PASSPHRASE holds a passphrase"
 	}
 	return fault.New(
@@ -159,9 +160,9 @@ func unconfirmed(other bool) error {
 	)
 }
 
-// Reissue gives a folder that means opens a new recovery code; the old one opens it no more.
-func Reissue(folder string, means Means, random io.Reader) (recovery string, err error) {
-	key, err := Open(folder, means)
+// ReplaceRecoveryCode gives a folder a new recovery code, after which the old one no longer opens it.
+func Reissue(folder string, credentials Means, random io.Reader) (recovery string, err error) {
+	key, err := Open(folder, credentials)
 	if err != nil {
 		return "", err
 	}
@@ -170,7 +171,7 @@ func Reissue(folder string, means Means, random io.Reader) (recovery string, err
 		return "", err
 	}
 	s := &sealer{random: random}
-	if recovery, err = s.recovery(content, key); err != nil {
+	if recovery, err = s.sealWithRecoveryCode(content, key); err != nil {
 		return "", err
 	}
 	return recovery, write(folder, content)
@@ -178,41 +179,41 @@ func Reissue(folder string, means Means, random io.Reader) (recovery string, err
 
 // Discard removes the vault of a folder in which nothing has been encrypted with its key.
 func Discard(folder string) error {
-	err := os.Remove(path(folder) + diskfile.SpareEnding)
+	err := os.Remove(vaultPath(folder) + diskfile.SpareEnding)
 	if err == nil || errors.Is(err, fs.ErrNotExist) {
-		err = os.Remove(path(folder))
+		err = os.Remove(vaultPath(folder))
 	}
 	return fault.Wrap(err, diskfile.Code(err), "vault.Discard", "The data folder "+folder+" cannot be written. Check its permissions.")
 }
 
-func write(folder string, content *file) error {
+func write(folder string, content *vaultFile) error {
 	raw, err := content.encode()
 	if err != nil {
 		return err
 	}
-	return diskfile.ReplaceBoth(path(folder), raw, fileMode)
+	return diskfile.ReplaceBoth(vaultPath(folder), raw, fileMode)
 }
 
-func read(folder string) (*file, error) {
-	return diskfile.Load(path(folder), fileMode, func(path string) (*file, error) {
+func read(folder string) (*vaultFile, error) {
+	return diskfile.Load(vaultPath(folder), fileMode, func(path string) (*vaultFile, error) {
 		raw, err := os.ReadFile(path)
 		if err != nil {
-			return nil, unreadable(err, "vault.Open", folder)
+			return nil, readFault(err, "vault.Open", folder)
 		}
 		return decode(bytes.TrimSpace(raw), path)
 	})
 }
 
-func unreadable(err error, op, folder string) error {
+func readFault(err error, op, folder string) error {
 	return fault.Wrap(
 		err,
 		diskfile.Code(err),
 		op,
-		"The file "+path(folder)+", which holds the folder's sealed key, could not be read. Give this user the right to read it; it was not changed.",
+		"The file "+vaultPath(folder)+", which holds the folder's sealed key, could not be read. Give this user the right to read it; it was not changed.",
 	)
 }
 
-func fill(random io.Reader, parts ...[]byte) error {
+func fillRandom(random io.Reader, parts ...[]byte) error {
 	for _, part := range parts {
 		if _, err := io.ReadFull(random, part); err != nil {
 			return fault.Wrap(err, fault.Unavailable, "vault.Create", "The computer gave no random numbers. Nothing was changed; try again.")

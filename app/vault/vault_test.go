@@ -16,7 +16,7 @@ import (
 
 const passphrase = "a horse, correctly stapled"
 
-// fakeKeyring is a keyring in memory that can be out of reach or forgetful.
+// fakeKeyring is an in-memory keyring that can be unavailable or lose its secrets.
 type fakeKeyring struct {
 	secrets   map[string]string
 	down      error
@@ -53,30 +53,30 @@ func create(t *testing.T, wish Wish, keyring Keyring) (folder string, key []byte
 	return folder, key, recovery
 }
 
-func opens(t *testing.T, folder string, key []byte, means Means) {
+func expectOpens(t *testing.T, folder string, key []byte, credentials Means) {
 	t.Helper()
-	found, err := Open(folder, means)
+	found, err := Open(folder, credentials)
 	if err != nil || !bytes.Equal(found, key) {
 		t.Errorf("the folder does not open with its key: %v", err)
 	}
 }
 
-// refuses checks that means do not open the folder, that a sentence says what to do, and that the file stays as it is.
-func refuses(t *testing.T, folder string, means Means, code fault.Code, hint string) {
+// expectRefused checks that the credentials do not open the folder, that the error says what to do, and that the file is unchanged.
+func expectRefused(t *testing.T, folder string, credentials Means, code fault.Code, hint string) {
 	t.Helper()
-	before := content(t, folder)
-	_, err := Open(folder, means)
+	before := readVault(t, folder)
+	_, err := Open(folder, credentials)
 	if sentence := fault.SentenceOf(err); !fault.Is(err, code) || !strings.Contains(sentence, hint) || !strings.HasSuffix(sentence, ".") {
 		t.Errorf("opening says %v, want %s and %q", err, code, hint)
 	}
-	if !bytes.Equal(before, content(t, folder)) {
+	if !bytes.Equal(before, readVault(t, folder)) {
 		t.Error("a refusal changed the file")
 	}
 }
 
-func content(t *testing.T, folder string) []byte {
+func readVault(t *testing.T, folder string) []byte {
 	t.Helper()
-	raw, err := os.ReadFile(path(folder))
+	raw, err := os.ReadFile(vaultPath(folder))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -86,29 +86,29 @@ func content(t *testing.T, folder string) []byte {
 func TestKeyring(t *testing.T) {
 	keyring := newKeyring()
 	folder, key, recovery := create(t, Wish{}, keyring)
-	opens(t, folder, key, Means{Keyring: keyring})
-	opens(t, folder, key, Means{Recovery: recovery})
+	expectOpens(t, folder, key, Means{Keyring: keyring})
+	expectOpens(t, folder, key, Means{Recovery: recovery})
 
 	secrets := maps.Clone(keyring.secrets)
-	refuses(t, folder, Means{}, KeyringMissing, "recovery code")
-	refuses(t, folder, Means{Keyring: &fakeKeyring{down: errors.New("no bus")}}, KeyringMissing, "unlock the keyring")
-	refuses(t, folder, Means{Keyring: newKeyring()}, KeyringChanged, "recovery code")
+	expectRefused(t, folder, Means{}, KeyringMissing, "recovery code")
+	expectRefused(t, folder, Means{Keyring: &fakeKeyring{down: errors.New("no bus")}}, KeyringMissing, "unlock the keyring")
+	expectRefused(t, folder, Means{Keyring: newKeyring()}, KeyringChanged, "recovery code")
 	for name := range keyring.secrets {
 		keyring.secrets[name] = strings.Repeat("A", 43)
 	}
-	refuses(t, folder, Means{Keyring: keyring}, KeyringChanged, "recovery code")
+	expectRefused(t, folder, Means{Keyring: keyring}, KeyringChanged, "recovery code")
 	keyring.secrets = secrets
-	opens(t, folder, key, Means{Keyring: keyring})
+	expectOpens(t, folder, key, Means{Keyring: keyring})
 }
 
 func TestPassphrase(t *testing.T) {
 	folder, key, recovery := create(t, Wish{Passphrase: "Größe über alles"}, nil)
-	opens(t, folder, key, Means{Passphrase: "Größe über alles"})
-	opens(t, folder, key, Means{Passphrase: "Gro\u0308ße u\u0308ber alles"}) // as other keyboards write it
-	opens(t, folder, key, Means{Recovery: recovery})
-	refuses(t, folder, Means{}, PassphraseMissing, "HOLDFAST_PASSPHRASE")
-	refuses(t, folder, Means{Passphrase: "größe über alles", Keyring: newKeyring()}, PassphraseWrong, "recovery code")
-	if strings.Contains(string(content(t, folder)), "alles") {
+	expectOpens(t, folder, key, Means{Passphrase: "Größe über alles"})
+	expectOpens(t, folder, key, Means{Passphrase: "Gro\u0308ße u\u0308ber alles"}) // as other keyboards write it
+	expectOpens(t, folder, key, Means{Recovery: recovery})
+	expectRefused(t, folder, Means{}, PassphraseMissing, "HOLDFAST_PASSPHRASE")
+	expectRefused(t, folder, Means{Passphrase: "größe über alles", Keyring: newKeyring()}, PassphraseWrong, "recovery code")
+	if strings.Contains(string(readVault(t, folder)), "alles") {
 		t.Error("the passphrase stands in the file")
 	}
 }
@@ -136,32 +136,32 @@ func TestNothingIsMadeWithoutAWayToOpenIt(t *testing.T) {
 	if _, _, err := Create(folder, Wish{Passphrase: passphrase}, nil, rand.Reader); !fault.Is(err, fault.Conflict) {
 		t.Errorf("a second vault in one folder: %v", err)
 	}
-	opens(t, folder, key, Means{Passphrase: passphrase})
+	expectOpens(t, folder, key, Means{Passphrase: passphrase})
 }
 
 func TestRecoveryCodes(t *testing.T) {
 	keyring := newKeyring()
 	folder, key, recovery := create(t, Wish{}, keyring)
 	_, _, other := create(t, Wish{}, keyring)
-	opens(t, folder, key, Means{Recovery: strings.ToLower(strings.ReplaceAll(recovery, "-", " ")) + "\n"})
-	opens(t, folder, key, Means{Recovery: strings.NewReplacer("0", "O", "1", "l").Replace(recovery)})
-	refuses(t, folder, Means{Recovery: other}, RecoveryWrong, "another data folder")
+	expectOpens(t, folder, key, Means{Recovery: strings.ToLower(strings.ReplaceAll(recovery, "-", " ")) + "\n"})
+	expectOpens(t, folder, key, Means{Recovery: strings.NewReplacer("0", "O", "1", "l").Replace(recovery)})
+	expectRefused(t, folder, Means{Recovery: other}, RecoveryWrong, "another data folder")
 	for at := range recovery {
 		if recovery[at] == '-' {
 			continue
 		}
 		typo := []byte(recovery)
 		typo[at] = map[bool]byte{true: '8', false: '9'}[typo[at] == '9']
-		refuses(t, folder, Means{Recovery: string(typo), Keyring: keyring}, RecoveryWrong, "typing mistake")
+		expectRefused(t, folder, Means{Recovery: string(typo), Keyring: keyring}, RecoveryWrong, "typing mistake")
 	}
-	refuses(t, folder, Means{Recovery: recovery[:20]}, RecoveryWrong, "typing mistake")
+	expectRefused(t, folder, Means{Recovery: recovery[:20]}, RecoveryWrong, "typing mistake")
 
 	fresh, err := Reissue(folder, Means{Keyring: keyring}, rand.Reader)
 	if err != nil {
 		t.Fatal(err)
 	}
-	opens(t, folder, key, Means{Recovery: fresh})
-	refuses(t, folder, Means{Recovery: recovery}, RecoveryWrong, "shown last")
+	expectOpens(t, folder, key, Means{Recovery: fresh})
+	expectRefused(t, folder, Means{Recovery: recovery}, RecoveryWrong, "shown last")
 }
 
 func TestRenew(t *testing.T) {
@@ -173,42 +173,42 @@ func TestRenew(t *testing.T) {
 	if err := Renew(folder, Means{Keyring: other, Recovery: recovery}, rand.Reader); err != nil {
 		t.Fatal(err)
 	}
-	opens(t, folder, key, Means{Keyring: other})
-	renewed := content(t, folder)
-	if err := Renew(folder, Means{Keyring: other, Recovery: recovery}, rand.Reader); err != nil || !bytes.Equal(renewed, content(t, folder)) {
+	expectOpens(t, folder, key, Means{Keyring: other})
+	renewed := readVault(t, folder)
+	if err := Renew(folder, Means{Keyring: other, Recovery: recovery}, rand.Reader); err != nil || !bytes.Equal(renewed, readVault(t, folder)) {
 		t.Errorf("what opens already was renewed (%v)", err)
 	}
 	if err := Renew(folder, Means{Passphrase: passphrase, Again: passphrase, Recovery: recovery}, rand.Reader); err != nil {
 		t.Fatal(err)
 	}
-	opens(t, folder, key, Means{Passphrase: passphrase})
-	opens(t, folder, key, Means{Recovery: recovery})
+	expectOpens(t, folder, key, Means{Passphrase: passphrase})
+	expectOpens(t, folder, key, Means{Recovery: recovery})
 }
 
-// TestAMistypedPassphraseIsNotTaken: beside a recovery code a passphrase opens nothing, so nothing else would notice that it is mistyped.
+// With a recovery code the passphrase is not needed to open the folder, so nothing else would reveal a typing mistake.
 func TestAMistypedPassphraseIsNotTaken(t *testing.T) {
 	const mistyped = "a horse, correctly stapeld"
 	ring := newKeyring()
 	for name, wish := range map[string]Wish{"passphrase": {Passphrase: passphrase}, "keyring": {}} {
 		folder, key, recovery := create(t, wish, ring)
-		before := content(t, folder)
+		before := readVault(t, folder)
 		for _, again := range []string{"", passphrase} {
 			err := Renew(folder, Means{Passphrase: mistyped, Again: again, Recovery: recovery}, rand.Reader)
 			if !fault.Is(err, PassphraseUnconfirmed) || !strings.Contains(fault.SentenceOf(err), "HOLDFAST_PASSPHRASE_AGAIN") ||
-				!bytes.Equal(before, content(t, folder)) {
+				!bytes.Equal(before, readVault(t, folder)) {
 				t.Errorf("%s, again %q: %v", name, again, err)
 			}
 		}
-		opens(t, folder, key, Means{Passphrase: wish.Passphrase, Keyring: ring})
+		expectOpens(t, folder, key, Means{Passphrase: wish.Passphrase, Keyring: ring})
 	}
 }
 
 func TestFilesThatCannotBeUsed(t *testing.T) {
 	keyring := newKeyring()
 	folder, key, recovery := create(t, Wish{}, keyring)
-	whole := content(t, folder)
+	whole := readVault(t, folder)
 	put := func(raw []byte) { // also as the spare, which would take its place
-		for _, file := range []string{path(folder), path(folder) + diskfile.SpareEnding} {
+		for _, file := range []string{vaultPath(folder), vaultPath(folder) + diskfile.SpareEnding} {
 			if err := os.WriteFile(file, raw, fileMode); err != nil {
 				t.Fatal(err)
 			}
@@ -216,23 +216,23 @@ func TestFilesThatCannotBeUsed(t *testing.T) {
 	}
 	for at := 0; at < len(whole); at += 7 {
 		put(whole[:at])
-		refuses(t, folder, Means{Keyring: keyring, Recovery: recovery}, fault.Corrupt, "copy")
+		expectRefused(t, folder, Means{Keyring: keyring, Recovery: recovery}, fault.Corrupt, "copy")
 	}
 	for at := bytes.Index(whole, []byte(`"id"`)); at < len(whole); at++ {
 		if ('a' <= whole[at] && whole[at] <= 'z') || ('A' <= whole[at] && whole[at] <= 'Z') {
 			flipped := bytes.Clone(whole)
 			flipped[at] = map[bool]byte{true: 'b', false: 'c'}[flipped[at] == 'c']
 			put(flipped)
-			refuses(t, folder, Means{Keyring: keyring}, fault.Corrupt, "copy")
+			expectRefused(t, folder, Means{Keyring: keyring}, fault.Corrupt, "copy")
 		}
 	}
 	put([]byte(`{"format": 2, "anything": "else"}`))
-	refuses(t, folder, Means{Keyring: keyring}, fault.NewerFormat, "newer")
+	expectRefused(t, folder, Means{Keyring: keyring}, fault.NewerFormat, "newer")
 	put(whole)
-	opens(t, folder, key, Means{Keyring: keyring})
+	expectOpens(t, folder, key, Means{Keyring: keyring})
 }
 
-// TestWeakOrExhaustingParameters: whoever can write the file must not make the program stretch a passphrase less, or exhaust the memory with it.
+// Somebody who can write the file must not be able to weaken the key derivation or make it exhaust memory.
 func TestWeakOrExhaustingParameters(t *testing.T) {
 	folder, key, _ := create(t, Wish{Passphrase: passphrase}, nil)
 	for _, change := range []func(*passphraseSeal){
@@ -243,8 +243,8 @@ func TestWeakOrExhaustingParameters(t *testing.T) {
 		func(p *passphraseSeal) { p.Lanes = 0 },
 		func(p *passphraseSeal) { p.Salt = nil },
 	} {
-		whole := content(t, folder)
-		f := &file{}
+		whole := readVault(t, folder)
+		f := &vaultFile{}
 		if err := json.Unmarshal(whole, f); err != nil {
 			t.Fatal(err)
 		}
@@ -252,10 +252,10 @@ func TestWeakOrExhaustingParameters(t *testing.T) {
 		if err := write(folder, f); err != nil {
 			t.Fatal(err)
 		}
-		refuses(t, folder, Means{Passphrase: passphrase}, fault.Corrupt, "copy")
-		if err := os.WriteFile(path(folder), whole, fileMode); err != nil {
+		expectRefused(t, folder, Means{Passphrase: passphrase}, fault.Corrupt, "copy")
+		if err := os.WriteFile(vaultPath(folder), whole, fileMode); err != nil {
 			t.Fatal(err)
 		}
 	}
-	opens(t, folder, key, Means{Passphrase: passphrase})
+	expectOpens(t, folder, key, Means{Passphrase: passphrase})
 }

@@ -44,8 +44,8 @@ func TestTheOldestEntriesGo(t *testing.T) {
 
 func TestOfAnEndingOnlyThePlacesAreTold(t *testing.T) {
 	data := t.TempDir()
-	said := "panic: secret\n\ngoroutine 1 [running]:\nholdfast/backend/desk.Create(0x1)\n\t/secret/backend/desk/create.go:12 +0x1d\n"
-	if err := os.WriteFile(filepath.Join(data, EndedName), []byte(said), 0o600); err != nil {
+	trace := "panic: secret\n\ngoroutine 1 [running]:\nholdfast/backend/desk.Create(0x1)\n\t/secret/backend/desk/create.go:12 +0x1d\n"
+	if err := os.WriteFile(filepath.Join(data, EndedName), []byte(trace), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	if got := LastEnding(data, 5); !slices.Equal(got, []string{"desk/create.go:12"}) {

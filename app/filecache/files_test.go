@@ -28,31 +28,31 @@ func (s signer) ID() record.DeviceID          { return record.DeviceOf(s.PublicK
 func (s signer) Sign(message []byte) []byte   { return ed25519.Sign(s.key, message) }
 func (s signer) PublicKey() ed25519.PublicKey { return s.key.Public().(ed25519.PublicKey) }
 
-// bench is one device with its store, at a time that a test sets.
-type bench struct {
+// fixture is one device with its store and a clock that the test controls.
+type fixture struct {
 	*testing.T
 	files   *Files
 	store   *store.Store
-	ahead   atomic.Int64 // of the true time
+	ahead   atomic.Int64 // the offset from the real time
 	revoked atomic.Bool
 	looked  atomic.Int64
 }
 
-func (b *bench) now() time.Time                 { return time.Now().Add(time.Duration(b.ahead.Load())) }
-func (b *bench) Look()                          { b.looked.Add(1) }
-func (b *bench) Fetching(record.Hash) bool      { return false }
-func (b *bench) isRevoked(record.DeviceID) bool { return b.revoked.Load() }
-func (b *bench) days(n int)                     { b.ahead.Store(int64(time.Duration(n) * 24 * time.Hour)) }
-func (b *bench) check(err error) {
+func (b *fixture) now() time.Time                 { return time.Now().Add(time.Duration(b.ahead.Load())) }
+func (b *fixture) Look()                          { b.looked.Add(1) }
+func (b *fixture) Fetching(record.Hash) bool      { return false }
+func (b *fixture) isRevoked(record.DeviceID) bool { return b.revoked.Load() }
+func (b *fixture) setDaysAhead(n int)             { b.ahead.Store(int64(time.Duration(n) * 24 * time.Hour)) }
+func (b *fixture) check(err error) {
 	b.Helper()
 	if err != nil {
 		b.Fatal(err)
 	}
 }
 
-func newBench(t *testing.T, node bool) *bench {
+func newFixture(t *testing.T, node bool) *fixture {
 	t.Helper()
-	b := &bench{T: t}
+	b := &fixture{T: t}
 	var err error
 	b.store, err = store.Open(
 		t.Context(),
@@ -74,15 +74,15 @@ func newBench(t *testing.T, node bool) *bench {
 	return b
 }
 
-// attach makes a ticket with a file that is not here.
-func (b *bench) attach(content []byte) record.Hash {
+// attach creates a ticket with a file that is not on this device.
+func (b *fixture) attach(content []byte) record.Hash {
 	b.Helper()
 	hash := record.Hash(sha256.Sum256(content))
-	b.attachSaid(hash, int64(len(content)))
+	b.attachWithSize(hash, int64(len(content)))
 	return hash
 }
 
-func (b *bench) attachSaid(hash record.Hash, size int64) {
+func (b *fixture) attachWithSize(hash record.Hash, size int64) {
 	b.Helper()
 	id := uuid.Must(uuid.NewV7())
 	f := attachment.File{ID: uuid.Must(uuid.NewV7()), Blob: hash, Name: "a.bin", Size: size, Media: attachment.Anything}
@@ -96,7 +96,7 @@ func (b *bench) attachSaid(hash record.Hash, size int64) {
 	b.check(err)
 }
 
-func (b *bench) wants(want ...record.Hash) {
+func (b *fixture) expectWanted(want ...record.Hash) {
 	b.Helper()
 	if got := b.files.Wanted(100); !slices.Equal(got, want) {
 		b.Errorf("wanted are %v, want %v", got, want)
@@ -104,61 +104,61 @@ func (b *bench) wants(want ...record.Hash) {
 }
 
 func TestEachPolicyWantsItsFiles(t *testing.T) {
-	b := newBench(t, false)
+	b := newFixture(t, false)
 	old := b.attach([]byte("old"))
-	b.days(40)
+	b.setDaysAhead(40)
 	large := b.attach(bytes.Repeat([]byte("x"), 2<<20))
 	b.ahead.Add(int64(time.Hour))
 	small := b.attach([]byte("small"))
-	b.wants(small, large, old)
+	b.expectWanted(small, large, old)
 	b.check(b.files.SetPolicy(prefs.Files{Keep: prefs.KeepRecent, Days: 30, Megabytes: 1}))
-	b.wants(small)
-	b.days(80)
-	b.wants()
+	b.expectWanted(small)
+	b.setDaysAhead(80)
+	b.expectWanted()
 	if standing := b.files.Standing(old); standing.State != api.FileElsewhere {
 		t.Errorf("an old file is %+v", standing)
 	}
 	b.check(b.files.SetPolicy(prefs.Files{Keep: prefs.KeepDemand, Days: 1, Megabytes: 1}))
-	b.wants()
+	b.expectWanted()
 	b.check(b.files.Fetch(old))
-	b.wants(old)
+	b.expectWanted(old)
 	if b.looked.Load() != 3 || b.files.Standing(old).State != api.FileWaiting {
 		t.Errorf("sessions were told %d times; the file is %+v", b.looked.Load(), b.files.Standing(old))
 	}
 	b.check(b.files.SetPolicy(prefs.Files{Keep: "of a newer version"}))
-	b.wants(old, small, large)
+	b.expectWanted(old, small, large)
 }
 
 func TestANodeKeepsAll(t *testing.T) {
-	b := newBench(t, true)
+	b := newFixture(t, true)
 	hash := b.attach([]byte("content"))
 	if err := b.files.SetPolicy(prefs.Files{Keep: prefs.KeepDemand}); !fault.Is(err, fault.Invalid) {
 		t.Errorf("a node lets go: %v", err)
 	}
-	b.wants(hash)
+	b.expectWanted(hash)
 	_, _, err := b.store.Blobs().Put(t.Context(), bytes.NewReader([]byte("content")))
 	b.check(err)
 	b.files.HeldBy(hash, record.DeviceID{2})
-	b.days(400)
-	if dropped, err := b.files.Tidy(t.Context()); err != nil || dropped != 0 {
+	b.setDaysAhead(400)
+	if dropped, err := b.files.Evict(t.Context()); err != nil || dropped != 0 {
 		t.Errorf("a node dropped %d, %v", dropped, err)
 	}
 }
 
-// A file goes only when a node that counts is known to keep it, and a week after it came.
+// A file is only evicted when a valid node is known to hold it, and a week after it arrived.
 func TestAnOwnFileStaysUntilANodeKeepsIt(t *testing.T) {
-	b := newBench(t, false)
+	b := newFixture(t, false)
 	hash := b.attach([]byte("content"))
 	_, _, err := b.store.Blobs().Put(t.Context(), bytes.NewReader([]byte("content")))
 	b.check(err)
 	b.check(b.files.Blobs.NoteHeld(record.Hash{1}, record.DeviceID{2}))
 	tidy := func(want int, when string) {
 		t.Helper()
-		if dropped, err := b.files.Tidy(t.Context()); err != nil || dropped != want {
+		if dropped, err := b.files.Evict(t.Context()); err != nil || dropped != want {
 			t.Fatalf("%s %d were dropped, %v", when, dropped, err)
 		}
 	}
-	b.days(30)
+	b.setDaysAhead(30)
 	tidy(0, "with every file kept")
 	b.check(b.files.cfg.Prefs.Update(func(s *prefs.Settings) { s.Files.Keep = prefs.KeepDemand }))
 	tidy(0, "while nobody else keeps it")
@@ -166,19 +166,20 @@ func TestAnOwnFileStaysUntilANodeKeepsIt(t *testing.T) {
 	b.revoked.Store(true)
 	tidy(0, "while its keeper is shut out")
 	b.revoked.Store(false)
-	b.days(1)
+	b.setDaysAhead(1)
 	tidy(0, "a day after it came")
-	b.days(30)
+	b.setDaysAhead(30)
 	tidy(1, "later")
 	if b.files.Standing(hash).State != api.FileElsewhere {
 		t.Errorf("it is %+v", b.files.Standing(hash))
 	}
-	b.wants()
+	b.expectWanted()
 }
 
-// The node that kept a file is lost for good, and the cluster was recovered without it: this device has the last copy until a node of the new group has one.
+// The node that held a file is lost and the cluster was recovered without it. This device has the last copy until a node of the new
+// cluster has one.
 func TestAFileStaysWhereItsKeeperIsLost(t *testing.T) {
-	b := newBench(t, false)
+	b := newFixture(t, false)
 	lost, next := record.DeviceID{2}, record.DeviceID{3}
 	recovered := false
 	b.files.cfg.Out = func(device record.DeviceID) bool { return recovered && device == lost }
@@ -192,9 +193,9 @@ func TestAFileStaysWhereItsKeeperIsLost(t *testing.T) {
 		t.Errorf("each node that has it is noted anew: %v", keeper)
 	}
 	recovered = true
-	b.days(30)
+	b.setDaysAhead(30)
 	for _, want := range []int{0, 1} {
-		if dropped, err := b.files.Tidy(t.Context()); err != nil || dropped != want {
+		if dropped, err := b.files.Evict(t.Context()); err != nil || dropped != want {
 			t.Errorf("%d were dropped, want %d: %v", dropped, want, err)
 		}
 		b.files.HeldBy(hash, next)
@@ -202,9 +203,9 @@ func TestAFileStaysWhereItsKeeperIsLost(t *testing.T) {
 }
 
 func TestAPeerCannotSendMoreThanWasAttached(t *testing.T) {
-	b := newBench(t, false)
+	b := newFixture(t, false)
 	hash := b.attach([]byte("content"))
-	b.wants(hash)
+	b.expectWanted(hash)
 	if _, err := b.files.WriteChunk(t.Context(), hash, 0, 1<<30, make([]byte, 1000)); !fault.Is(err, fault.Invalid) || b.files.Partial(hash) != 0 {
 		t.Errorf("a gigabyte was taken for seven bytes: %v, %d bytes", err, b.files.Partial(hash))
 	}

@@ -8,7 +8,7 @@ import (
 	"holdfast/backend/core/fault"
 )
 
-// However many bundles somebody asks for, few are worked at; and files whose reading had to wait are still there to be read.
+// Only a few jobs run at once, however many are requested. Files whose import was refused for that reason can be imported later.
 func TestFewBundlesAreWorkedAtAtOnce(t *testing.T) {
 	a, _ := twoDevices(t)
 	endless := func(ctx context.Context, _ *job) error { <-ctx.Done(); return ctx.Err() }
@@ -40,7 +40,7 @@ func TestFewBundlesAreWorkedAtAtOnce(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if one := a.ended(a.Job(ids[0])); one.State != "cancelled" {
+	if one := a.waitForJob(a.Job(ids[0])); one.State != "cancelled" {
 		t.Errorf("it is %s", one.State)
 	}
 	if _, err := a.Read(t.Context(), api.BundleReading{Files: []string{file.ID}}); err != nil {
@@ -48,7 +48,7 @@ func TestFewBundlesAreWorkedAtAtOnce(t *testing.T) {
 	}
 }
 
-// A bundle that is being written keeps its folder when somebody begins another one, which is told why it does not begin.
+// A running export keeps its folder when somebody starts another one, which is refused with the reason.
 func TestOneBundleIsWrittenAtATime(t *testing.T) {
 	a, _ := twoDevices(t)
 	a.write("one")
@@ -59,11 +59,11 @@ func TestOneBundleIsWrittenAtATime(t *testing.T) {
 		t.Fatal(err)
 	}
 	<-begun
-	if err := a.makeRoom(&job{view: api.BundleJob{ID: "another"}}); !fault.Is(err, fault.Unavailable) {
+	if err := a.replaceLastExport(&job{view: api.BundleJob{ID: "another"}}); !fault.Is(err, fault.Unavailable) {
 		t.Errorf("another one begins: %v", err)
 	}
 	close(goOn)
-	if first = a.ended(a.Job(first.ID)); first.State != "done" {
+	if first = a.waitForJob(a.Job(first.ID)); first.State != "done" {
 		t.Fatalf("the first one: %+v", first)
 	}
 	part, _, err := a.Part(first.ID, 1)
@@ -74,7 +74,7 @@ func TestOneBundleIsWrittenAtATime(t *testing.T) {
 		t.Error(err)
 	}
 	a.config.Before = func(context.Context) {}
-	if third := a.ended(a.Write(t.Context(), api.BundleWish{})); third.State != "done" {
+	if third := a.waitForJob(a.Write(t.Context(), api.BundleWish{})); third.State != "done" {
 		t.Errorf("the next one: %+v", third)
 	}
 }

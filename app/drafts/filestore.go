@@ -28,15 +28,16 @@ const (
 	damagedSuffix = ".damaged"
 )
 
-// files keep one draft each, written whole or not at all, under names that only the key tells.
-type files struct {
+// fileStore keeps each draft in its own file, which it writes atomically. File names are an HMAC of the draft's key, so they reveal
+// nothing without the folder's key.
+type fileStore struct {
 	Config
-	box   cipher.AEAD // nil: in the clear
-	names []byte
+	aead    cipher.AEAD // nil if the folder is not encrypted
+	nameKey []byte
 }
 
-func newFiles(c Config) (*files, error) {
-	f := &files{Config: c}
+func newFileStore(c Config) (*fileStore, error) {
+	f := &fileStore{Config: c}
 	if c.Key == nil {
 		return f, nil
 	}
@@ -44,37 +45,37 @@ func newFiles(c Config) (*files, error) {
 	if err != nil {
 		return nil, err
 	}
-	f.names = keys[chacha20poly1305.KeySize:]
-	f.box, err = chacha20poly1305.NewX(keys[:chacha20poly1305.KeySize])
+	f.nameKey = keys[chacha20poly1305.KeySize:]
+	f.aead, err = chacha20poly1305.NewX(keys[:chacha20poly1305.KeySize])
 	return f, err
 }
 
-func (f *files) name(key string) string {
-	sum := hmac.New(sha256.New, f.names)
+func (f *fileStore) name(key string) string {
+	sum := hmac.New(sha256.New, f.nameKey)
 	sum.Write([]byte(key))
 	return hex.EncodeToString(sum.Sum(nil)[:16]) + f.suffix()
 }
 
-func (f *files) suffix() string {
-	if f.box == nil {
+func (f *fileStore) suffix() string {
+	if f.aead == nil {
 		return plainSuffix
 	}
 	return sealedSuffix
 }
 
-func (f *files) put(draft Draft) error {
+func (f *fileStore) put(draft Draft) error {
 	const op = "drafts.put"
 	raw, err := json.Marshal(draft)
 	if err != nil {
 		return fault.Wrap(err, fault.Invalid, op, "This draft cannot be written down.")
 	}
 	name := f.name(draft.Key)
-	if f.box != nil {
-		nonce := make([]byte, f.box.NonceSize(), f.box.NonceSize()+len(raw)+f.box.Overhead())
+	if f.aead != nil {
+		nonce := make([]byte, f.aead.NonceSize(), f.aead.NonceSize()+len(raw)+f.aead.Overhead())
 		if _, err := io.ReadFull(f.Random, nonce); err != nil {
 			return err
 		}
-		raw = f.box.Seal(nonce, nonce, raw, []byte(name))
+		raw = f.aead.Seal(nonce, nonce, raw, []byte(name))
 	}
 	if err := os.MkdirAll(f.Dir, 0o700); err != nil {
 		return fault.Wrap(
@@ -87,7 +88,7 @@ func (f *files) put(draft Draft) error {
 	return diskfile.Replace(filepath.Join(f.Dir, name), raw, 0o600)
 }
 
-func (f *files) remove(key string) error {
+func (f *fileStore) remove(key string) error {
 	path := filepath.Join(f.Dir, f.name(key))
 	err := os.Remove(path)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -96,8 +97,8 @@ func (f *files) remove(key string) error {
 	return fault.Wrap(err, diskfile.Code(err), "drafts.remove", "A draft that is done with cannot be removed: "+path+".")
 }
 
-// all reads every draft. One that is damaged is set aside; one that lies in the clear although there is a key is sealed.
-func (f *files) all() ([]Draft, error) {
+// readAll reads every draft. Damaged ones are set aside, and unencrypted ones are encrypted if there is a key.
+func (f *fileStore) readAll() ([]Draft, error) {
 	entries, err := os.ReadDir(f.Dir)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
@@ -115,10 +116,10 @@ func (f *files) all() ([]Draft, error) {
 		name := entry.Name()
 		path := filepath.Join(f.Dir, name)
 		switch suffix := filepath.Ext(name); {
-		case strings.HasPrefix(name, "."): // what a kill left of one that was being written
+		case strings.HasPrefix(name, "."): // a temporary file that a crash left behind
 			err = os.Remove(path)
 		case suffix == plainSuffix, suffix == f.suffix():
-			found, err = f.add(found, path)
+			found, err = f.loadAndAppend(found, path)
 		}
 		if err != nil {
 			f.Log.Warn("a draft is left out", "file", path, "error", err)
@@ -127,7 +128,8 @@ func (f *files) all() ([]Draft, error) {
 	return found, nil
 }
 
-func (f *files) add(found []Draft, path string) ([]Draft, error) {
+// loadAndAppend appends the draft in a file to found, setting the file aside or encrypting it as necessary.
+func (f *fileStore) loadAndAppend(found []Draft, path string) ([]Draft, error) {
 	draft, err := f.read(path)
 	if errors.Is(err, errDamaged) {
 		return found, errors.Join(err, diskfile.Rename(path, path+damagedSuffix))
@@ -135,7 +137,7 @@ func (f *files) add(found []Draft, path string) ([]Draft, error) {
 	if err != nil {
 		return found, err
 	}
-	if f.box != nil && strings.HasSuffix(path, plainSuffix) {
+	if f.aead != nil && strings.HasSuffix(path, plainSuffix) {
 		err = f.put(draft)
 		if err == nil {
 			err = os.Remove(path)
@@ -146,17 +148,17 @@ func (f *files) add(found []Draft, path string) ([]Draft, error) {
 
 var errDamaged = errors.New("damaged")
 
-func (f *files) read(path string) (Draft, error) {
+func (f *fileStore) read(path string) (Draft, error) {
 	raw, err := os.ReadFile(path)
 	if err != nil {
 		return Draft{}, err
 	}
 	if strings.HasSuffix(path, sealedSuffix) {
-		size := f.box.NonceSize()
+		size := f.aead.NonceSize()
 		if len(raw) < size {
 			return Draft{}, errDamaged
 		}
-		if raw, err = f.box.Open(nil, raw[:size], raw[size:], []byte(filepath.Base(path))); err != nil {
+		if raw, err = f.aead.Open(nil, raw[:size], raw[size:], []byte(filepath.Base(path))); err != nil {
 			return Draft{}, fmt.Errorf("%w: %w", errDamaged, err)
 		}
 	}

@@ -16,7 +16,7 @@ func TestWhatKeepsTheWindowFromOpeningIsToldByWhatThereIs(t *testing.T) {
 		{[]string{"xmessage", "zenity", "notify-send"}, "zenity"}, {[]string{"notify-send", "xmessage"}, "xmessage"}, {[]string{"notify-send"}, "notify-send"}, {nil, ""},
 	} {
 		by := ""
-		err := tellBy(tellers, func(command []string) error {
+		err := showWithFirstAvailable(messageCommands, func(command []string) error {
 			if !slices.Contains(c.there, command[0]) {
 				return exec.ErrNotFound
 			}

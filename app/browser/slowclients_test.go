@@ -14,15 +14,15 @@ import (
 	"time"
 )
 
-// hostWithPatience serves with little patience and counts the requests that get in.
-func hostWithPatience(t *testing.T) (host *Host, served func() int) {
+// hostWithShortTimeout starts a host with a short read timeout. served closes it and returns how many requests reached the handler.
+func hostWithShortTimeout(t *testing.T) (host *Host, served func() int) {
 	t.Helper()
 	count := 0
 	host, err := Serve(
 		HostConfig{
-			Address:  "127.0.0.1:0",
-			Log:      slog.New(slog.DiscardHandler),
-			Patience: 200 * time.Millisecond,
+			Address:     "127.0.0.1:0",
+			Log:         slog.New(slog.DiscardHandler),
+			ReadTimeout: 200 * time.Millisecond,
 			Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 				count++
 				if _, err := io.Copy(io.Discard, r.Body); err != nil {
@@ -42,20 +42,20 @@ func hostWithPatience(t *testing.T) (host *Host, served func() int) {
 	}
 }
 
-// ended waits until the host has ended a connection, and gives what it said before.
-func ended(t *testing.T, conn net.Conn) string {
+// readUntilClosed waits until the host closes a connection, and returns what it sent.
+func readUntilClosed(t *testing.T, conn net.Conn) string {
 	t.Helper()
 	conn.SetReadDeadline(time.Now().Add(20 * time.Second))
-	said, err := io.ReadAll(conn)
+	response, err := io.ReadAll(conn)
 	if errors.Is(err, os.ErrDeadlineExceeded) {
 		t.Error("the connection was left open")
 	}
-	return string(said)
+	return string(response)
 }
 
-// Another user of this computer, without the token, cannot hold connections by sending slowly, nor make the program keep much by sending much.
+// Another user of this computer, without the token, can neither hold connections by sending slowly nor use up memory by sending a lot.
 func TestWhoeverHasNoTokenIsCutOff(t *testing.T) {
-	host, served := hostWithPatience(t)
+	host, served := hostWithShortTimeout(t)
 	address := host.listener.Addr().String()
 	for name, c := range map[string]struct{ sent, want string }{
 		"silent":               {"", ""},
@@ -63,7 +63,7 @@ func TestWhoeverHasNoTokenIsCutOff(t *testing.T) {
 		"a body that is slow":  {"POST /api/v1/records/incident HTTP/1.1\r\nHost: " + address + "\r\nContent-Length: 100000\r\n\r\nx", "401"},
 		"a body without end":   {"POST /api/v1/records/incident HTTP/1.1\r\nHost: " + address + "\r\nTransfer-Encoding: chunked\r\n\r\n5\r\nxx", "401"},
 		"another name":         {"POST / HTTP/1.1\r\nHost: evil.example\r\nContent-Length: 100000\r\n\r\nx", "403"},
-		"an endless head":      {"GET / HTTP/1.1\r\nHost: " + address + "\r\nX-Long: " + strings.Repeat("x", headBytesMax+8<<10), "431"},
+		"an endless head":      {"GET / HTTP/1.1\r\nHost: " + address + "\r\nX-Long: " + strings.Repeat("x", headerBytesMax+8<<10), "431"},
 		"a wrong token":        {"GET /api/v1/status HTTP/1.1\r\nHost: " + address + "\r\nAuthorization: Bearer wrong\r\n\r\n", "401"},
 		"a length that is odd": {"POST / HTTP/1.1\r\nHost: " + address + "\r\nContent-Length: 99999999999999999999\r\n\r\n", "400"},
 	} {
@@ -73,8 +73,8 @@ func TestWhoeverHasNoTokenIsCutOff(t *testing.T) {
 		}
 		defer conn.Close()
 		go io.WriteString(conn, c.sent) // it may be cut off before all of it is sent
-		if said := ended(t, conn); c.want == "" && strings.Contains(said, " 200 ") || !strings.Contains(said, c.want) {
-			t.Errorf("%s: %.80q, want %q", name, said, c.want)
+		if response := readUntilClosed(t, conn); c.want == "" && strings.Contains(response, " 200 ") || !strings.Contains(response, c.want) {
+			t.Errorf("%s: %.80q, want %q", name, response, c.want)
 		}
 	}
 	if n := served(); n != 0 {
@@ -82,9 +82,9 @@ func TestWhoeverHasNoTokenIsCutOff(t *testing.T) {
 	}
 }
 
-// Who has the token may be slow: a picture that is attached over a weak link is no attack.
+// A client with the token may be slow, for example when it uploads a picture over a weak link.
 func TestTheTokensHolderMayBeSlow(t *testing.T) {
-	host, served := hostWithPatience(t)
+	host, served := hostWithShortTimeout(t)
 	conn, err := net.Dial("tcp", host.listener.Addr().String())
 	if err != nil {
 		t.Fatal(err)

@@ -6,13 +6,14 @@ import (
 	"regexp"
 )
 
-// EndedName is the file of a data folder with what the Go runtime said when it last ended the program.
+// CrashFileName is the file in a data folder that holds the Go runtime's output from the last crash.
 const EndedName = "ended.txt"
 
-// sourceLine is a place in a stack trace, without the folders of the computer that built the program.
+// sourceLine matches a location in a stack trace, without the folders of the computer that built the program.
 var sourceLine = regexp.MustCompile(`(?m)^\t.*/([^/]+/\w+\.go:\d+)(?: .*)?$`)
 
-// LastEnding gives the first places in the source at which the program stood when it last ended by a fault. The runtime's message may quote data.
+// LastCrashLocations returns the first source locations in the stack trace of the last crash. It leaves out the panic message, which
+// may quote data.
 func LastEnding(data string, count int) (places []string) {
 	raw, _ := os.ReadFile(filepath.Join(data, EndedName)) // most folders have none
 	for _, found := range sourceLine.FindAllStringSubmatch(string(raw), count) {

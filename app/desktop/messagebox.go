@@ -5,11 +5,11 @@ import (
 	"os/exec"
 )
 
-// teller is a program that shows a message, with the arguments for it.
-type teller func(title, text string) []string
+// messageCommand returns the command line of a program that shows a message.
+type messageCommand func(title, text string) []string
 
-// tellers are the programs that show a message without Holdfast's own window, the best first. Which of them there are is up to the computer.
-var tellers = []teller{
+// messageCommands are the programs that can show a message without Holdfast's window, best first. Any of them may be missing.
+var messageCommands = []messageCommand{
 	func(title, text string) []string {
 		return []string{"zenity", "--error", "--no-markup", "--width=420", "--title=" + title, "--text=" + text}
 	},
@@ -23,13 +23,14 @@ var tellers = []teller{
 	},
 }
 
-// tellBy asks one after the other until one has shown the message. run gives an error that is no exit status where the program cannot be started.
-func tellBy(tellers []teller, run func(command []string) error, title, text string) error {
+// showWithFirstAvailable tries the commands in order until one has shown the message. If a program cannot be started, run returns an
+// error that is not an exit status.
+func showWithFirstAvailable(tellers []messageCommand, run func(command []string) error, title, text string) error {
 	var errs []error
 	for _, by := range tellers {
 		err := run(by(title, text))
 		var ended *exec.ExitError
-		if err == nil || errors.As(err, &ended) && ended.ExitCode() == 1 { // closed by its cross, which is as good as read
+		if err == nil || errors.As(err, &ended) && ended.ExitCode() == 1 { // status 1 means that the user closed the dialog
 			return nil
 		}
 		errs = append(errs, err)

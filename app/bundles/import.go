@@ -13,7 +13,7 @@ import (
 	"holdfast/sync/bundle"
 )
 
-// Announce makes room for a file.
+// Announce registers an upload and returns the file with its new id.
 func (b *Bundles) Announce(_ context.Context, file api.BundleFile) (api.BundleFile, error) {
 	id, err := uuid.NewRandom()
 	if err != nil {
@@ -25,18 +25,18 @@ func (b *Bundles) Announce(_ context.Context, file api.BundleFile) (api.BundleFi
 	if len(b.files) >= filesMax {
 		return file, fault.New(fault.Unavailable, "bundles.Announce", "Too many files are on their way in. Restart Holdfast and read them again.")
 	}
-	b.files[file.ID] = &arriving{file: file, path: b.path(arrivingDir, file.ID)}
+	b.files[file.ID] = &upload{file: file, path: b.path(uploadDir, file.ID)}
 	return file, nil
 }
 
-// Chunk takes the next piece of a file. A piece that came already is taken as done.
+// Chunk appends the next chunk to an upload. A chunk that has already arrived is ignored.
 func (b *Bundles) Chunk(_ context.Context, id string, number int, data []byte) error {
 	const op = "bundles.Chunk"
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	a := b.files[id]
 	switch {
-	case a == nil || a.taken:
+	case a == nil || a.claimed:
 		return fault.New(fault.NotFound, op, "This file was never announced, or it was read already. Choose it again.")
 	case number < a.chunks:
 		return nil
@@ -53,7 +53,7 @@ func (b *Bundles) Chunk(_ context.Context, id string, number int, data []byte) e
 	return nil
 }
 
-// writeAt writes the piece of a file that begins at an offset, over whatever an attempt that failed has left there.
+// writeAt writes a chunk at an offset, replacing whatever a failed attempt left there.
 func writeAt(path string, offset int64, data []byte) error {
 	file, err := os.OpenFile(path, os.O_CREATE|os.O_WRONLY, 0o600)
 	if err != nil {
@@ -66,9 +66,9 @@ func writeAt(path string, offset int64, data []byte) error {
 	return errors.Join(err, file.Close())
 }
 
-// Read begins to read files.
-func (b *Bundles) Read(_ context.Context, wish api.BundleReading) (api.BundleJob, error) {
-	files, err := b.claim(wish.Files)
+// Read starts a job that imports uploaded files, or only inspects them.
+func (b *Bundles) Read(_ context.Context, request api.BundleReading) (api.BundleJob, error) {
+	files, err := b.claim(request.Files)
 	if err != nil {
 		return api.BundleJob{}, err
 	}
@@ -76,88 +76,88 @@ func (b *Bundles) Read(_ context.Context, wish api.BundleReading) (api.BundleJob
 		b.reading.Lock()
 		defer b.reading.Unlock()
 		defer b.release(files)
-		r := &reader{bundles: b, job: j, read: api.BundleRead{Files: []api.BundleFileRead{}, Bundles: []api.BundleInfo{}}}
-		step := r.take
-		if wish.Look {
-			step = r.look
+		r := &importer{bundles: b, job: j, result: api.BundleRead{Files: []api.BundleFileRead{}, Bundles: []api.BundleInfo{}}}
+		step := r.addToInbox
+		if request.Look {
+			step = r.inspect
 		}
 		for _, file := range files {
 			if err := step(ctx, file); err != nil {
 				return err
 			}
 		}
-		if err := r.readAll(ctx); err != nil {
+		if err := r.importAll(ctx); err != nil {
 			return err
 		}
-		b.update(j, func(view *api.BundleJob) { view.Read = &r.read })
+		b.update(j, func(view *api.BundleJob) { view.Read = &r.result })
 		return nil
 	})
 	if err != nil {
 		b.mu.Lock()
 		defer b.mu.Unlock()
 		for _, a := range files {
-			a.taken = false // they are here, and may be read later
+			a.claimed = false // they can be imported later
 		}
 	}
 	return job, err
 }
 
-func (b *Bundles) claim(ids []string) ([]*arriving, error) {
+func (b *Bundles) claim(ids []string) ([]*upload, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	var files []*arriving
+	var files []*upload
 	for _, id := range ids {
 		a := b.files[id]
-		if a == nil || a.taken {
+		if a == nil || a.claimed {
 			return nil, fault.New(fault.NotFound, "bundles.Read", "A file is not here, or it was read already. Choose the files again.")
 		}
 		files = append(files, a)
 	}
 	for _, a := range files {
-		a.taken = true
+		a.claimed = true
 	}
 	return files, nil
 }
 
-func (b *Bundles) release(files []*arriving) {
+func (b *Bundles) release(files []*upload) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for _, a := range files {
 		delete(b.files, a.file.ID)
-		// It was moved, or nobody needs it any more.
+		// The file has been moved into the inbox or is no longer needed.
 		_ = os.Remove(a.path)
 	}
 }
 
-// reader is one reading of some files.
-type reader struct {
+// importer holds the state of one import job.
+type importer struct {
 	bundles *Bundles
 	job     *job
-	read    api.BundleRead
+	result  api.BundleRead
 	found   []bundle.ID
 }
 
-// take checks a file and puts it into the inbox.
-func (r *reader) take(ctx context.Context, a *arriving) error {
-	part, fresh, err := bundle.Part{}, false, a.whole()
+// addToInbox checks a file and moves it into the inbox.
+func (r *importer) addToInbox(ctx context.Context, a *upload) error {
+	part, fresh, err := bundle.Part{}, false, a.checkComplete()
 	if err == nil {
 		part, fresh, err = r.bundles.inbox.Take(ctx, a.path, r.bundles.config.Bundle.Credentials.Identity().Cluster.String())
 	}
 	if err != nil {
-		return r.refuse(ctx, a, err)
+		return r.recordRefusal(ctx, a, err)
 	}
-	one := fileOf(a, &part)
+	one := fileView(a, &part)
 	if !fresh {
 		one.State = "known"
 	}
-	r.read.Files = append(r.read.Files, one)
+	r.result.Files = append(r.result.Files, one)
 	if !slices.Contains(r.found, part.Bundle) {
 		r.found = append(r.found, part.Bundle)
 	}
 	return nil
 }
 
-func (a *arriving) whole() error {
+func (a *upload) checkComplete() error {
 	if a.bytes != a.file.Size {
 		return fault.New(bundle.Truncated, "bundles.Read", "The file did not arrive whole. Choose it again.")
 	}
@@ -167,8 +167,8 @@ func (a *arriving) whole() error {
 	return nil
 }
 
-// refuse notes that a file cannot be read; what hinders reading any file ends the reading.
-func (r *reader) refuse(ctx context.Context, a *arriving, err error) error {
+// recordRefusal notes that a file cannot be read. It returns the error instead if that would affect every file, which ends the job.
+func (r *importer) recordRefusal(ctx context.Context, a *upload, err error) error {
 	switch fault.CodeOf(err) {
 	case fault.DiskFull, fault.ReadOnly, fault.Internal:
 		return err
@@ -176,16 +176,16 @@ func (r *reader) refuse(ctx context.Context, a *arriving, err error) error {
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
-	r.read.Files = append(r.read.Files, api.BundleFileRead{Name: a.file.Name, State: "refused", Trouble: troubleOf(err)})
+	r.result.Files = append(r.result.Files, api.BundleFileRead{Name: a.file.Name, State: "refused", Trouble: errorView(err)})
 	return nil
 }
 
-func fileOf(a *arriving, part *bundle.Part) api.BundleFileRead {
+func fileView(a *upload, part *bundle.Part) api.BundleFileRead {
 	return api.BundleFileRead{Name: a.file.Name, State: "taken", Bundle: part.Bundle.String(), Number: part.Number, Parts: part.Parts}
 }
 
-// readAll takes in what is in the inbox of the bundles that the files belong to.
-func (r *reader) readAll(ctx context.Context) error {
+// importAll imports, from the inbox, the bundles that the files belong to.
+func (r *importer) importAll(ctx context.Context) error {
 	done := int64(0)
 	for _, id := range r.found {
 		reading, err := bundle.Read(ctx, r.bundles.config.Bundle, r.bundles.inbox, id, func(int) {
@@ -195,19 +195,19 @@ func (r *reader) readAll(ctx context.Context) error {
 		if err != nil && (ctx.Err() != nil || fault.CodeOf(err) == fault.Internal) {
 			return err
 		}
-		info := r.bundles.readingOf(&reading)
+		info := r.bundles.importView(&reading)
 		if err != nil {
-			info.Trouble = troubleOf(err)
+			info.Trouble = errorView(err)
 		}
-		r.read.Bundles = append(r.read.Bundles, info)
+		r.result.Bundles = append(r.result.Bundles, info)
 	}
 	return nil
 }
 
-// look says what is in a file, and leaves everything as it is.
-func (r *reader) look(ctx context.Context, a *arriving) error {
-	if err := a.whole(); err != nil {
-		return r.refuse(ctx, a, err)
+// inspect describes a file's content without importing it.
+func (r *importer) inspect(ctx context.Context, a *upload) error {
+	if err := a.checkComplete(); err != nil {
+		return r.recordRefusal(ctx, a, err)
 	}
 	file, err := os.Open(a.path)
 	if err != nil {
@@ -216,27 +216,27 @@ func (r *reader) look(ctx context.Context, a *arriving) error {
 	defer file.Close()
 	part, inside, err := bundle.Inspect(ctx, r.bundles.config.Bundle, file)
 	if part.Parts == 0 {
-		return r.refuse(ctx, a, err)
+		return r.recordRefusal(ctx, a, err)
 	}
-	r.read.Files = append(r.read.Files, fileOf(a, &part))
-	at := slices.IndexFunc(r.read.Bundles, func(info api.BundleInfo) bool { return info.Bundle == part.Bundle.String() })
+	r.result.Files = append(r.result.Files, fileView(a, &part))
+	at := slices.IndexFunc(r.result.Bundles, func(info api.BundleInfo) bool { return info.Bundle == part.Bundle.String() })
 	if at < 0 {
-		at = len(r.read.Bundles)
+		at = len(r.result.Bundles)
 		info := r.bundles.info(&bundle.Waiting{Part: part})
 		for number := 1; number <= part.Parts; number++ {
 			info.Missing = append(info.Missing, number)
 		}
-		r.read.Bundles = append(r.read.Bundles, info)
+		r.result.Bundles = append(r.result.Bundles, info)
 	}
-	info := &r.read.Bundles[at]
+	info := &r.result.Bundles[at]
 	info.Missing = slices.DeleteFunc(info.Missing, func(n int) bool { return n == part.Number })
 	info.Here = append(info.Here, part.Number)
 	slices.Sort(info.Here)
 	if err != nil {
-		info.Trouble = troubleOf(err)
+		info.Trouble = errorView(err)
 		return nil
 	}
 	info.Closed += inside.Closed
-	r.bundles.seen(info, &inside)
+	r.bundles.addInspected(info, &inside)
 	return nil
 }

@@ -1,7 +1,6 @@
-// Package logfile keeps what the program logs in files that may be shown to anybody.
-//
-// Of an entry it keeps the message, which the source spells out, and of its attributes only numbers, flags, durations, and a fault's code and operation.
-// Any text may hold what somebody typed, or a path with their name, so none is kept.
+// Package logfile writes the program's log to files that are safe to show to anybody. It keeps an entry's message, which is a constant
+// in the source, and only those attributes that are numbers, flags, times, durations, or an error's code and operation. Text attributes
+// are dropped, because they may contain user input or a path with a person's name.
 package logfile
 
 import (
@@ -19,21 +18,21 @@ import (
 )
 
 const (
-	// Folder is where the files lie in a data folder.
+	// Folder is the name of the log folder in a data folder.
 	Folder = "logs"
-	// fileBytesMax is the size at which a file takes the place of the one before it.
+	// fileBytesMax is the size at which the log file is rotated.
 	fileBytesMax = 512 << 10
 	newerName    = "holdfast.log"
 	olderName    = "holdfast.1.log"
 )
 
-// Beside gives a logger that tells log all as before, and keeps information, warnings and errors in the data folder.
+// Tee returns a logger that passes everything to log, and also writes information, warnings and errors to the data folder.
 func Beside(log *slog.Logger, data string) *slog.Logger {
-	kept := slog.NewTextHandler(files(filepath.Join(data, Folder)), &slog.HandlerOptions{ReplaceAttr: impersonal})
+	kept := slog.NewTextHandler(rotatingWriter(filepath.Join(data, Folder)), &slog.HandlerOptions{ReplaceAttr: redactAttr})
 	return slog.New(slog.NewMultiHandler(log.Handler(), kept))
 }
 
-// Last gives the newest lines of a data folder, the oldest first; none where nothing can be read.
+// Tail returns the last lines of a data folder's log, oldest first. It returns none if the log cannot be read.
 func Last(data string, count int) []string {
 	var lines []string
 	for _, name := range []string{olderName, newerName} {
@@ -43,7 +42,8 @@ func Last(data string, count int) []string {
 	return lines[max(0, len(lines)-count):]
 }
 
-func impersonal(_ []string, a slog.Attr) slog.Attr {
+// redactAttr drops every attribute that could contain personal data.
+func redactAttr(_ []string, a slog.Attr) slog.Attr {
 	switch value := a.Value.Any().(type) {
 	case bool, int64, uint64, float64, time.Duration, time.Time, slog.Level:
 		return a
@@ -51,14 +51,14 @@ func impersonal(_ []string, a slog.Attr) slog.Attr {
 		return slog.String(a.Key, Cause(value))
 	case string:
 		if a.Key == slog.MessageKey {
-			own, _, _ := strings.Cut(value, ": ") // behind it stand the words of a library
+			own, _, _ := strings.Cut(value, ": ") // what follows comes from a library
 			return slog.String(a.Key, own)
 		}
 	}
 	return slog.Attr{}
 }
 
-// Cause gives an error's code, its operation and what the operating system said, and none of its sentences.
+// Cause returns an error's code, its operation and the operating system's error, without any message that could contain data.
 func Cause(err error) string {
 	cause := string(fault.CodeOf(err))
 	if known, is := errors.AsType[*fault.Fault](err); is {
@@ -70,10 +70,11 @@ func Cause(err error) string {
 	return cause
 }
 
-// files is the folder of the log. None is kept open: entries are rare, and a command may write beside the program that runs.
-type files string
+// rotatingWriter appends to the log in a folder. It keeps no file open, because entries are rare and a command may write while the
+// program is running.
+type rotatingWriter string
 
-func (f files) Write(line []byte) (int, error) {
+func (f rotatingWriter) Write(line []byte) (int, error) {
 	if err := os.Mkdir(string(f), 0o700); err != nil && !errors.Is(err, fs.ErrExist) {
 		return 0, err
 	}

@@ -1,0 +1,110 @@
+package browser
+
+import (
+	"crypto/subtle"
+	"encoding/json"
+	"net"
+	"net/http"
+	"net/url"
+	"strings"
+	"time"
+
+	"holdfast/app/api"
+)
+
+// cookiePrefix starts the name of the token cookie. The port is appended, because browsers share cookies across the ports of a host and
+// several Holdfasts may run on one computer. The bare name, which earlier releases used, is accepted too.
+const cookiePrefix = "holdfast_token"
+
+func (g *authGuard) cookieName() string { return cookiePrefix + "_" + g.port }
+
+// authGuard only passes on requests that carry the token, use a loopback host name and come from Holdfast's own pages.
+type authGuard struct {
+	token string
+	port  string
+	next  http.Handler
+	// readTimeout is how long the rest of a refused request may take to arrive.
+	readTimeout time.Duration
+}
+
+func (g *authGuard) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	if !g.isLocalHost(r.Host) || !g.isAuthenticated(r) {
+		// An unauthenticated client must not hold a connection by sending slowly, and the server reads the rest of a refused request.
+		// Setting the deadline only fails for requests that do not come over a network.
+		_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(g.readTimeout))
+		w.Header().Set("Connection", "close")
+	}
+	switch {
+	case !g.isLocalHost(r.Host):
+		refuse(w, r, http.StatusForbidden, "wrong_host", "This address is only for programs on this computer. Open the address that Holdfast printed.")
+	case !g.isSameOrigin(r):
+		refuse(w, r, http.StatusForbidden, "wrong_origin", "Another web page tried to use Holdfast. It was refused.")
+	case r.URL.Path == "/" && r.URL.Query().Get("token") != "":
+		g.exchangeTokenForCookie(w, r)
+	case !g.isAuthenticated(r):
+		refuse(
+			w,
+			r,
+			http.StatusUnauthorized,
+			"token_missing",
+			"Holdfast does not know this browser. Open the address that Holdfast printed when it started; it carries the token.",
+		)
+	default:
+		g.next.ServeHTTP(w, r)
+	}
+}
+
+// isLocalHost checks the Host header against the loopback names, which defeats DNS rebinding.
+func (g *authGuard) isLocalHost(host string) bool {
+	name, port, err := net.SplitHostPort(host)
+	return err == nil && port == g.port && (name == "127.0.0.1" || name == "localhost")
+}
+
+func (g *authGuard) isSameOrigin(r *http.Request) bool {
+	origin := r.Header.Get("Origin")
+	if origin == "" {
+		site := r.Header.Get("Sec-Fetch-Site")
+		return site == "" || site == "same-origin" || site == "none"
+	}
+	from, err := url.Parse(origin)
+	return err == nil && from.Scheme == "http" && g.isLocalHost(from.Host)
+}
+
+func (g *authGuard) isAuthenticated(r *http.Request) bool {
+	if given, found := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer "); found {
+		return g.isValidToken(given)
+	}
+	for _, name := range []string{g.cookieName(), cookiePrefix} {
+		if held, err := r.Cookie(name); err == nil && g.isValidToken(held.Value) {
+			return true
+		}
+	}
+	return false
+}
+
+func (g *authGuard) isValidToken(given string) bool {
+	return subtle.ConstantTimeCompare([]byte(given), []byte(g.token)) == 1
+}
+
+// exchangeTokenForCookie moves the token from the URL into a cookie and redirects to the start page.
+func (g *authGuard) exchangeTokenForCookie(w http.ResponseWriter, r *http.Request) {
+	if !g.isValidToken(r.URL.Query().Get("token")) {
+		refuse(w, r, http.StatusUnauthorized, "token_wrong", "This address belongs to an earlier start of Holdfast. Open the one that it printed now.")
+		return
+	}
+	http.SetCookie(w, &http.Cookie{Name: g.cookieName(), Value: g.token, Path: "/", HttpOnly: true, SameSite: http.SameSiteStrictMode})
+	w.Header().Set("Referrer-Policy", "no-referrer")
+	http.Redirect(w, r, "/", http.StatusSeeOther)
+}
+
+func refuse(w http.ResponseWriter, r *http.Request, status int, code, sentence string) {
+	if wantsHTML(r) {
+		writeRefusalPage(w, r, status, code, sentence)
+		return
+	}
+	w.Header().Set("Content-Type", "application/problem+json")
+	w.WriteHeader(status)
+	problem := api.Failure{Type: "about:blank", Title: http.StatusText(status), Status: status, Code: code, Detail: sentence}
+	// A failure means that the client has disconnected.
+	_ = json.NewEncoder(w).Encode(problem)
+}

@@ -1,0 +1,64 @@
+package drafts
+
+import (
+	"encoding/json"
+	"time"
+)
+
+// Secrets are generated on this device and shown to a person who must write them down. An empty one was not generated.
+type Secrets struct {
+	RecoveryKey  string `json:"recoveryKey,omitempty"`  // recovers the cluster
+	RecoveryCode string `json:"recoveryCode,omitempty"` // opens the encrypted data folder
+}
+
+// IsEmpty reports whether there is nothing to write down.
+func (s Secrets) None() bool { return s == Secrets{} }
+
+// UnconfirmedSecrets returns the secrets that nobody has confirmed writing down.
+func (d *Drafts) Unwritten() (Secrets, error) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if err := d.ensureLoaded(); err != nil {
+		return Secrets{}, err
+	}
+	return d.unconfirmedSecrets(), nil
+}
+
+func (d *Drafts) unconfirmedSecrets() (stored Secrets) {
+	if json.Unmarshal(d.drafts[unconfirmedSecretsKey].Value, &stored) != nil {
+		return Secrets{} // there are none
+	}
+	return stored
+}
+
+// SaveUnconfirmedSecrets stores secrets until ConfirmSecrets, so that neither a reload nor a crash loses them. Each non-empty one
+// replaces its predecessor.
+func (d *Drafts) KeepUnwritten(made Secrets, now time.Time) error {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if err := d.ensureLoaded(); err != nil {
+		return err
+	}
+	stored := d.unconfirmedSecrets()
+	if made.RecoveryKey != "" {
+		stored.RecoveryKey = made.RecoveryKey
+	}
+	if made.RecoveryCode != "" {
+		stored.RecoveryCode = made.RecoveryCode
+	}
+	raw, err := json.Marshal(stored)
+	if err != nil {
+		return err
+	}
+	return d.put(Draft{Key: unconfirmedSecretsKey, At: now, Value: raw})
+}
+
+// ConfirmSecrets deletes the secrets, once somebody has written them down.
+func (d *Drafts) Written() error {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if err := d.ensureLoaded(); err != nil {
+		return err
+	}
+	return d.remove(unconfirmedSecretsKey)
+}

@@ -1,0 +1,168 @@
+// Package emergencypack keeps an emergency pack up to date in a folder that the user has chosen, such as one on a USB drive.
+package emergencypack
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+	"unicode/utf8"
+
+	"holdfast/backend/core/diskfile"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/format/htmldoc"
+)
+
+// The names of a pack's files.
+const (
+	PaperName = "emergency-pack.pdf"
+	PageName  = "emergency-pack.html"
+)
+
+const (
+	refreshAfter = 7 * 24 * time.Hour
+	// passphraseMin is in characters. Whoever finds the USB drive has unlimited time to guess.
+	passphraseMin = 12
+)
+
+// Order holds the user's settings for this device's pack: what it contains and where it is written.
+type Order struct {
+	Site     string `json:"site,omitempty" doc:"a site's code; all when left out"`
+	Role     string `json:"role,omitempty" doc:"an emergency role's id: only the plans in which it has a step"`
+	Language string `json:"language,omitempty" enum:"en,de"`
+	Zone     string `json:"zone,omitempty"`
+	Folder   string `json:"folder,omitempty" doc:"of this computer, in which it is written anew each week"`
+}
+
+// State is the current order, with its encryption and the outcome of the last write.
+type Kept struct {
+	Order
+	Lock    *htmldoc.Lock `json:"lock,omitempty"`
+	Written time.Time     `json:"written,omitzero"`
+	Trouble string        `json:"-"` // why the last attempt failed
+}
+
+// Files are the files of a pack. An encrypted pack has no separate PDF, because that is embedded in its HTML page.
+type Files struct{ Paper, Page []byte }
+
+// Writer writes the pack and refreshes it weekly. It is safe for concurrent use.
+type Keeper struct {
+	File string // the file that stores the State
+	Make func(context.Context, Kept) (Files, error)
+	Now  func() time.Time
+
+	writing   sync.Mutex
+	lastError atomic.Value // the message of the last failure
+}
+
+// State returns the current state. It fails with fault.Corrupt if that cannot be read. Nothing is then written until there is a new
+// order, because the old one may have required encryption.
+func (k *Keeper) Kept() (state Kept, err error) {
+	raw, err := os.ReadFile(k.File)
+	if errors.Is(err, fs.ErrNotExist) {
+		return state, nil
+	}
+	if err == nil {
+		err = json.Unmarshal(raw, &state)
+	}
+	if err != nil {
+		return Kept{}, fault.Wrap(err, fault.Corrupt, "pack.Kept", "What goes into the emergency pack cannot be read any more. Choose it again.")
+	}
+	state.Trouble, _ = k.lastError.Load().(string)
+	return state, nil
+}
+
+// Configure stores a new order and writes the pack at once. An encrypted order without a passphrase keeps the previous one. On
+// fault.Invalid or a disk error, the previous order stays in force.
+func (k *Keeper) Place(ctx context.Context, order Order, encrypted bool, passphrase string) (err error) {
+	const op = "pack.Place"
+	k.writing.Lock()
+	defer k.writing.Unlock()
+	before, _ := k.Kept() // an unreadable state is replaced
+	state := Kept{Order: order}
+	if state.Folder = strings.Trim(order.Folder, ` "`); state.Folder != "" && !filepath.IsAbs(state.Folder) {
+		return fault.New(fault.Invalid, op, "Give the whole path of the folder.")
+	}
+	switch {
+	case !encrypted:
+	case passphrase == "" && before.Lock != nil:
+		state.Lock = before.Lock
+	case utf8.RuneCountInString(strings.TrimSpace(passphrase)) < passphraseMin:
+		return fault.New(fault.Invalid, op, "The passphrase of a pack has at least 12 characters. Take four words.")
+	default:
+		if state.Lock, err = htmldoc.NewLock(passphrase); err != nil {
+			return err
+		}
+	}
+	return k.writeAndSave(ctx, state)
+}
+
+// Refresh rewrites the pack if it is a week old or missing from the folder, as on a different USB drive. State reports a failure until
+// a write succeeds.
+func (k *Keeper) Renew(ctx context.Context) {
+	k.writing.Lock()
+	defer k.writing.Unlock()
+	state, err := k.Kept()
+	if err != nil || state.Folder == "" {
+		return
+	}
+	_, statErr := os.Stat(filepath.Join(state.Folder, PageName))
+	if k.Now().Sub(state.Written).Abs() < refreshAfter && (statErr == nil || !isFolder(state.Folder)) {
+		return // the USB drive may stay in the safe while the pack is current
+	}
+	if err := k.writeAndSave(ctx, state); err != nil {
+		k.lastError.Store(fault.SentenceOf(err))
+	}
+}
+
+func isFolder(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && info.IsDir()
+}
+
+func (k *Keeper) writeAndSave(ctx context.Context, state Kept) error {
+	if state.Folder != "" {
+		if err := k.writeFiles(ctx, state); err != nil {
+			return err
+		}
+		state.Written = k.Now()
+	}
+	raw, err := json.Marshal(state)
+	if err != nil {
+		return err
+	}
+	k.lastError.Store("")
+	return writeFault(diskfile.Replace(k.File, raw, 0o600))
+}
+
+func (k *Keeper) writeFiles(ctx context.Context, state Kept) error {
+	if !isFolder(state.Folder) {
+		return fault.New(fault.Invalid, "pack.write", "The folder for the emergency pack is not there. Plug the stick in, or choose another folder.")
+	}
+	files, err := k.Make(ctx, state)
+	if err != nil {
+		return err
+	}
+	const readable = 0o644 // others must be able to read it when its owner is absent
+	if err := diskfile.Replace(filepath.Join(state.Folder, PageName), files.Page, readable); err != nil {
+		return writeFault(err)
+	}
+	pdfPath := filepath.Join(state.Folder, PaperName)
+	if state.Lock == nil {
+		return writeFault(diskfile.Replace(pdfPath, files.Paper, readable))
+	}
+	if err := os.Remove(pdfPath); !errors.Is(err, fs.ErrNotExist) { // left from before the pack was encrypted
+		return writeFault(err)
+	}
+	return nil
+}
+
+func writeFault(err error) error {
+	return fault.Wrap(err, diskfile.Code(err), "pack.write", "The emergency pack could not be written. Check that its folder has room and can be written.")
+}

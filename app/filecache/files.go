@@ -1,0 +1,362 @@
+// Package filecache decides which attachments this device keeps: which ones its sync sessions request, and which ones can be evicted.
+package filecache
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"log/slog"
+	"math"
+	"slices"
+	"sync"
+	"time"
+
+	"holdfast/app/api"
+	"holdfast/app/prefs"
+	"holdfast/backend/core/fault"
+	"holdfast/backend/engine/attachment"
+	"holdfast/backend/engine/record"
+	"holdfast/backend/engine/store"
+)
+
+const (
+	// evictionGrace is how long a file stays that the policy does not require, because somebody requested or attached it.
+	evictionGrace = 7 * 24 * time.Hour
+	// evictionInterval is how often the device looks for files to evict, and the maximum age of the list of wanted files. Both change
+	// with time alone.
+	evictionInterval = time.Hour
+	// freeBytesMin is the disk space, beyond the store's reserve, that must be free for files to be requested.
+	freeBytesMin = 8 << 20
+)
+
+// Config holds the dependencies of Files.
+type Config struct {
+	Store Store
+	Blobs *store.Blobs
+	Prefs *prefs.Prefs
+	// KeepsAll is true on a node, which other devices rely on to keep every file whatever its settings.
+	KeepsAll bool
+	// IsExcluded reports whether a device is revoked or was left behind by a cluster recovery. Its copies do not count.
+	Out  func(record.DeviceID) bool
+	Wall func() time.Time
+	Log  *slog.Logger
+}
+
+// Store provides the records that files are attached to.
+type Store interface {
+	View(id record.ID) (*record.State, error)
+}
+
+// Sharing transfers files between devices.
+type Sharing interface {
+	Look()                          // makes the sessions request the files that are wanted now
+	Fetching(hash record.Hash) bool // reports whether a file is being downloaded
+}
+
+// Files manages the attachments of this device for sync sessions and users. It is safe for concurrent use and must be closed.
+type Files struct {
+	*store.Blobs
+	cfg           Config
+	stop          context.CancelFunc
+	policyChanged chan struct{}
+	done          sync.WaitGroup
+
+	mu             sync.Mutex
+	sharing        Sharing // nil until the sessions run
+	known          map[record.Hash]fileInfo
+	wanted         []record.Hash
+	wantedRevision uint64 // the revision of the missing files from which wanted was computed
+	policy         prefs.Files
+	wantedAt       time.Time
+}
+
+// fileInfo is a file's size and the time it was attached, according to its record.
+type fileInfo struct {
+	size int64
+	at   time.Time
+}
+
+// New returns the Files and starts evicting in the background.
+func New(cfg Config) *Files {
+	ctx, stop := context.WithCancel(context.Background())
+	f := &Files{Blobs: cfg.Blobs, cfg: cfg, stop: stop, policyChanged: make(chan struct{}, 1), known: map[record.Hash]fileInfo{}}
+	cfg.Blobs.OnDamage(f.notifySessions)
+	f.done.Go(func() { f.runEviction(ctx) })
+	return f
+}
+
+// Close stops the background work and waits for it.
+func (f *Files) Close() error {
+	f.stop()
+	f.done.Wait()
+	return nil
+}
+
+// SetSharing sets the component that transfers files.
+func (f *Files) Share(with Sharing) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.sharing = with
+}
+
+// Policy returns which files this device keeps, and whether that is fixed because it is a node.
+func (f *Files) Policy() (policy prefs.Files, fixed bool) {
+	if f.cfg.KeepsAll {
+		return prefs.Files{Keep: prefs.KeepAll}, true
+	}
+	return f.cfg.Prefs.Get().Files, false
+}
+
+// SetPolicy chooses which files this device keeps.
+func (f *Files) SetPolicy(policy prefs.Files) error {
+	if f.cfg.KeepsAll {
+		return fault.New(fault.Invalid, "keeping.SetPolicy", "This device keeps all files for its site, because it takes part in agreeing on changes.")
+	}
+	if err := f.cfg.Prefs.Update(func(s *prefs.Settings) { s.Files = policy }); err != nil {
+		return err
+	}
+	f.notifySessions()
+	select {
+	case f.policyChanged <- struct{}{}:
+	default:
+	}
+	return nil
+}
+
+func (f *Files) notifySessions() {
+	f.mu.Lock()
+	sharing := f.sharing
+	f.mu.Unlock()
+	if sharing != nil {
+		sharing.Look()
+	}
+}
+
+// policyKeeps reports whether a policy requires keeping a file.
+func policyKeeps(policy prefs.Files, info fileInfo, now time.Time) bool {
+	switch policy.Keep {
+	case prefs.KeepRecent:
+		return info.size <= int64(policy.Megabytes)<<20 && now.Sub(info.at) <= time.Duration(policy.Days)*24*time.Hour
+	case prefs.KeepDemand:
+		return false
+	}
+	return true
+}
+
+// Wanted returns the files to request from peers: first those that somebody asked for or that are partly downloaded, then the newest.
+func (f *Files) Wanted(limit int) []record.Hash {
+	revision, now := f.MissingRevision(), f.cfg.Wall()
+	policy, _ := f.Policy()
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if f.wantedAt.IsZero() || f.wantedRevision != revision || f.policy != policy || now.Sub(f.wantedAt).Abs() > evictionInterval {
+		f.wanted, f.wantedRevision = f.computeWanted(policy, now)
+		f.policy, f.wantedAt = policy, now
+	}
+	if len(f.wanted) == 0 || f.Room(freeBytesMin) != nil {
+		return nil
+	}
+	return slices.Clone(f.wanted[:min(len(f.wanted), max(limit, 0))])
+}
+
+// computeWanted returns the wanted files in order, and the revision that they are based on. The caller holds mu.
+func (f *Files) computeWanted(policy prefs.Files, now time.Time) ([]record.Hash, uint64) {
+	type candidate struct {
+		hash  record.Hash
+		begun bool
+		at    time.Time
+	}
+	missing, revision := f.Missing()
+	still := make(map[record.Hash]fileInfo, len(f.known))
+	var all []candidate
+	for _, one := range missing {
+		info, known := f.cachedInfo(one)
+		if known {
+			still[one.Hash] = info
+		}
+		begun := f.Begun(one.Hash)
+		if begun || !known || policyKeeps(policy, info, now) {
+			all = append(all, candidate{one.Hash, begun, info.at})
+		}
+	}
+	f.known = still
+	slices.SortFunc(all, func(a, b candidate) int {
+		switch {
+		case a.begun && !b.begun:
+			return -1
+		case b.begun && !a.begun:
+			return 1
+		}
+		return cmp.Or(b.at.Compare(a.at), bytes.Compare(a.hash[:], b.hash[:]))
+	})
+	hashes := make([]record.Hash, 0, len(all))
+	for _, one := range all {
+		hashes = append(hashes, one.hash)
+	}
+	return hashes, revision
+}
+
+// cachedInfo returns what a file's record says about it, or false if the record does not list it yet.
+func (f *Files) cachedInfo(one store.Missing) (fileInfo, bool) {
+	if info, known := f.known[one.Hash]; known {
+		return info, true
+	}
+	return f.readInfo(one)
+}
+
+func (f *Files) readInfo(one store.Missing) (fileInfo, bool) {
+	if one.Record == (record.ID{}) {
+		return fileInfo{}, false
+	}
+	state, err := f.cfg.Store.View(one.Record)
+	if err != nil || state == nil {
+		return fileInfo{}, false // the file is then fetched, so that an error withholds nothing
+	}
+	var info fileInfo
+	found := false
+	for _, file := range attachment.Of(state) {
+		if file.Blob != one.Hash {
+			continue
+		}
+		found, info.size = true, file.Size
+		if at := file.Origin.At.Time(); at.After(info.at) {
+			info.at = at
+		}
+	}
+	return info, found
+}
+
+// WriteChunk stores part of a file from a peer. It refuses a total size that differs from the attachment's.
+func (f *Files) WriteChunk(ctx context.Context, h record.Hash, offset, total int64, chunk []byte) (bool, error) {
+	f.mu.Lock()
+	info, known := f.known[h]
+	f.mu.Unlock()
+	if known && info.size != total {
+		return false, fault.New(fault.Invalid, "keeping.WriteChunk", "A peer's file has another size than the one that was attached. It was refused.")
+	}
+	return f.Blobs.WriteChunk(ctx, h, offset, total, chunk)
+}
+
+// HeldBy records that a node has a copy of a file, unless a valid holder is already known.
+func (f *Files) HeldBy(h record.Hash, keeper record.DeviceID) {
+	if f.cfg.KeepsAll {
+		return
+	}
+	if known, is := f.Keeper(h); is && !f.cfg.Out(known) {
+		return
+	}
+	if err := f.NoteHeld(h, keeper); err != nil {
+		f.cfg.Log.Warn("who keeps a file could not be noted, so it stays here", "error", err)
+	}
+}
+
+// Standing returns whether a file is here, downloading, queued or only on other devices.
+func (f *Files) Standing(h record.Hash) api.FileStanding {
+	if f.Has(h) {
+		return api.FileStanding{State: api.FileHere}
+	}
+	standing := api.FileStanding{State: api.FileElsewhere, Received: f.Partial(h)}
+	f.mu.Lock()
+	sharing := f.sharing
+	f.mu.Unlock()
+	switch {
+	case sharing != nil && sharing.Fetching(h):
+		standing.State = api.FileComing
+	case slices.Contains(f.Wanted(math.MaxInt), h):
+		standing.State = api.FileWaiting
+	}
+	return standing
+}
+
+// Fetch requests a file now, whatever the policy says.
+func (f *Files) Fetch(h record.Hash) error {
+	if err := f.Wish(h); err != nil {
+		return err
+	}
+	f.notifySessions()
+	return nil
+}
+
+// runEviction evicts files periodically, and after each policy change, until ctx ends.
+func (f *Files) runEviction(ctx context.Context) {
+	ticker := time.NewTicker(evictionInterval)
+	defer ticker.Stop()
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-f.policyChanged:
+		case <-ticker.C:
+			f.notifySessions() // which files are recent changes with time
+		}
+		if dropped, err := f.Evict(ctx); err != nil && ctx.Err() == nil {
+			f.cfg.Log.Warn("files that need not be kept could not be removed", "error", err)
+		} else if dropped > 0 {
+			f.cfg.Log.Info("files were removed that a node keeps and this device need not", "files", dropped)
+		}
+	}
+}
+
+// Evict removes the files that the policy does not require, that arrived more than evictionGrace ago, and that a valid node is known to
+// hold. It returns their number.
+func (f *Files) Evict(ctx context.Context) (int, error) {
+	policy, fixed := f.Policy()
+	if fixed || policy.Keep != prefs.KeepRecent && policy.Keep != prefs.KeepDemand {
+		return 0, nil
+	}
+	named, err := f.Named()
+	if err != nil {
+		return 0, err
+	}
+	now, kept := f.cfg.Wall(), map[record.Hash]bool{}
+	for _, one := range named {
+		if info, known := f.readInfo(one); !known || policyKeeps(policy, info, now) {
+			kept[one.Hash] = true
+		}
+	}
+	dropped := 0
+	for _, one := range named {
+		if ctx.Err() != nil {
+			return dropped, ctx.Err()
+		}
+		if kept[one.Hash] || !f.canEvict(one.Hash, now) {
+			continue
+		}
+		if err := f.Drop(one); err != nil {
+			return dropped, err
+		}
+		dropped++
+	}
+	return dropped, nil
+}
+
+func (f *Files) canEvict(h record.Hash, now time.Time) bool {
+	since, err := f.Since(h)
+	if err != nil || now.Sub(since) < evictionGrace {
+		return false
+	}
+	keeper, known := f.Keeper(h)
+	return known && !f.cfg.Out(keeper)
+}
+
+// Figures counts all attachments, and the number and size of those on this device.
+func (f *Files) Figures() (api.FileFigures, error) {
+	named, err := f.Named()
+	if err != nil {
+		return api.FileFigures{}, err
+	}
+	var figures api.FileFigures
+	seen := make(map[record.Hash]bool, len(named))
+	for _, one := range named {
+		if seen[one.Hash] {
+			continue
+		}
+		seen[one.Hash] = true
+		figures.Files++
+		if size, err := f.Size(one.Hash); err == nil {
+			figures.Here++
+			figures.Bytes += size
+		}
+	}
+	return figures, nil
+}
