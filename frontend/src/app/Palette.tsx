@@ -322,7 +322,7 @@ function useItems(typed: string, showShortcuts: () => void): { items: Item[]; se
 function PaletteBody({ close, showShortcuts }: { close: () => void; showShortcuts: () => void }) {
   const t = useText();
   const [typed, setTyped] = useState('');
-  const [place, setIndex] = useState(0);
+  const [index, setIndex] = useState(0);
   const [entered, setEntered] = useState(false);
   const input = useRef<HTMLInputElement>(null);
   useTypeAhead('palette', input, (text) => {
@@ -334,7 +334,7 @@ function PaletteBody({ close, showShortcuts }: { close: () => void; showShortcut
     fetchOpened().catch(() => undefined);
   }, []);
   const { items, settled } = useItems(typed, showShortcuts);
-  const active = Math.min(place, items.length - 1);
+  const active = Math.min(index, items.length - 1);
   const choose = (item: Item | undefined) => {
     if (item === undefined) return;
     close();

@@ -32,24 +32,24 @@ describe('createBatcher', () => {
 
   it('flushes the items added within the delay together', () => {
     const seen: number[][] = [];
-    const gather = burst<number>(30, (items) => {
+    const batcher = burst<number>(30, (items) => {
       seen.push(items);
     });
-    gather.add(1);
+    batcher.add(1);
     vi.advanceTimersByTime(29);
-    gather.add(2);
+    batcher.add(2);
     expect(seen).toEqual([]);
     vi.advanceTimersByTime(1);
-    gather.add(3);
+    batcher.add(3);
     vi.advanceTimersByTime(30);
     expect(seen).toEqual([[1, 2], [3]]);
   });
 
   it('discards pending items when closed', () => {
     const flush = vi.fn();
-    const gather = burst<number>(30, flush);
-    gather.add(1);
-    gather.close();
+    const batcher = burst<number>(30, flush);
+    batcher.add(1);
+    batcher.close();
     vi.advanceTimersByTime(100);
     expect(flush).not.toHaveBeenCalled();
   });

@@ -1,4 +1,4 @@
-/** German for the program's messages about inactive people, reassigned approvals and attested records. */
+/** German translations of the server's messages about inactive people, reassigned approvals and attested records. */
 export const accessSentences: Record<string, string> = {
   'Your account is inactive, so you cannot change anything. Ask an administrator to reactivate it.':
     'Ihr Konto ist inaktiv, daher können Sie nichts ändern. Bitten Sie die Administration, es wieder zu aktivieren.',

@@ -1,4 +1,4 @@
-/** Words that the program brings along with changes: states, steps, choices and the questions about the risk. */
+/** The server's built-in terms for changes: states, transitions, choices and risk questions. */
 export const changeWords: Readonly<Record<string, string>> = {
   Assessment: 'Bewertung',
   Approval: 'Genehmigung',

@@ -1,6 +1,6 @@
 import { anzahl, area, count } from '../area';
 
-/** Tickets that are part of another one, such as the reports of a major incident. */
+/** Child tickets, such as the reports of a major incident. */
 export const parts = area(
   {
     title: 'Parts of this ticket',

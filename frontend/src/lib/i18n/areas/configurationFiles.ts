@@ -1,4 +1,4 @@
-/** What the program says that each file of the configuration may contain, in German. */
+/** German translations of the server's descriptions of the configuration files. */
 export const configurationFiles: Record<string, string> = {
   'The life cycle of incidents.': 'Der Lebenszyklus der Störungen.',
   'The life cycle of requests.': 'Der Lebenszyklus der Anfragen.',

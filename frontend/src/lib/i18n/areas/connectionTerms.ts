@@ -1,4 +1,4 @@
-/** Words that the program brings along with this area. */
+/** The server's built-in terms for connections. */
 export const connectionWords: Readonly<Record<string, string>> = {
   'Only read': 'Nur lesen',
   'Read and write': 'Lesen und schreiben',

@@ -1,4 +1,4 @@
-/** Words that the program brings along with continuity: states, steps and choices. */
+/** The server's built-in terms for continuity: states, transitions and choices. */
 export const continuityWords: Readonly<Record<string, string>> = {
   'In force': 'In Kraft',
   'Put into force': 'In Kraft setzen',
@@ -19,7 +19,7 @@ export const continuityWords: Readonly<Record<string, string>> = {
   Maintenance: 'Wartung',
 };
 
-/** Its sentences that always read the same. */
+/** The server's fixed continuity messages. */
 export const continuitySentences: Readonly<Record<string, string>> = {
   'The plan has no steps yet. Add the first one.': 'Der Plan hat noch keine Schritte. Fügen Sie den ersten hinzu.',
   'A step takes between no time and a year. Give it in minutes.':
@@ -42,7 +42,7 @@ export const continuitySentences: Readonly<Record<string, string>> = {
     'Die Notfallmappe ließ sich nicht schreiben. Prüfen Sie, ob ihr Ordner Platz hat und beschreibbar ist.',
 };
 
-/** Those with names in them. */
+/** The server's continuity messages that contain names. */
 export const continuityPatterns: readonly [RegExp, (...found: readonly string[]) => string][] = [
   [
     /^“(.+)” has only one answer\. Enter each by itself\.$/,

@@ -1,6 +1,6 @@
 import { anzahl, area, count } from '../area';
 
-/** Contracts, licences, suppliers, and what assets are worth. */
+/** Contracts, licences, suppliers and asset book values. */
 export const contracts = area(
   {
     terms: 'Term and notice',

@@ -1,6 +1,6 @@
 import { area } from '../area';
 
-/** The forms beside the files of the configuration that people change often. */
+/** The form editors for frequently edited configuration files. */
 export const editors = area(
   {
     wrong: 'What is wrong',

@@ -1,6 +1,6 @@
 import { area } from '../area';
 
-/** What the one button beside a fault does. */
+/** The action of the button shown with an error. */
 export type Remedy =
   | 'again'
   | 'understood'
@@ -16,20 +16,20 @@ export type Remedy =
   | 'copy';
 
 export interface Fault {
-  /** where the program says nothing more exact */
+  /** the message shown when the server sends no more specific one */
   readonly en: string;
   readonly de: string;
   readonly remedy: Remedy;
-  /** means many things: the program's own sentence says which, in every language */
+  /** the code has many causes, so the server's own message is shown in every language */
   readonly broad?: true;
 }
 
 const fault = (remedy: Remedy, en: string, de: string): Fault => ({ en, de, remedy });
 const broad = (remedy: Remedy, en: string, de: string): Fault => ({ en, de, remedy, broad: true });
 
-/** Every code that the program can show a person, with one sentence and one button. A test holds it against the program's source. */
+/** Every error code that users can see, with its message and button. A test checks the list against the Go source. */
 export const faults: Readonly<Record<string, Fault>> = {
-  // whatever is asked for
+  // general errors
   invalid: broad(
     'understood',
     'That does not fit; correct it and try again.',
@@ -325,7 +325,7 @@ export const faults: Readonly<Record<string, Fault>> = {
     'Das Backup wurde für einen anderen Wiederherstellungsschlüssel gemacht.',
   ),
   wrong_key: fault('again', 'The key does not open this.', 'Der Schlüssel öffnet das nicht.'),
-  // files on a stick
+  // offline bundles
   not_a_bundle: fault('again', 'This file is no bundle of Holdfast.', 'Diese Datei ist kein Bündel von Holdfast.'),
   bundle_altered: fault(
     'copy',
@@ -372,7 +372,7 @@ export const faults: Readonly<Record<string, Fault>> = {
     'Some changes come later: those before them are not here yet.',
     'Einige Änderungen folgen später: Die davor sind noch nicht hier.',
   ),
-  // why a change was not applied
+  // reasons why an edit was not applied
   claimed: fault('understood', 'Somebody else was first.', 'Jemand anderes war schneller.'),
   exists: fault('understood', 'This record was created before.', 'Diesen Datensatz gab es schon.'),
   misfit: fault(
@@ -507,7 +507,7 @@ export const faults: Readonly<Record<string, Fault>> = {
     'The permissions could not be read. Try again.',
     'Die Rechte ließen sich nicht lesen. Bitte noch einmal versuchen.',
   ),
-  // what is checked
+  // health checks
   data: fault('check', 'The stored data is damaged.', 'Die gespeicherten Daten sind beschädigt.'),
   damage: fault(
     'check',
@@ -632,7 +632,7 @@ export const faults: Readonly<Record<string, Fault>> = {
   ),
 };
 
-/** What the button beside a fault does; a code that nobody listed is to be reported. */
+/** Returns the button action for an error code. For an unknown code, the user is offered to copy it for a report. */
 export const remedyOf = (code: string): Remedy => faults[code]?.remedy ?? 'copy';
 
 export const remedies = area(

@@ -1,6 +1,6 @@
 import { area } from '../area';
 
-/** Names of fields that the program brings along; the program's own label stands for all others. */
+/** The labels of built-in fields. All other fields use the server's label. */
 export const fields = area(
   {
     runs: 'Version of Holdfast',
@@ -852,7 +852,7 @@ export const fields = area(
   },
 );
 
-/** Names of actions as edits carry them. */
+/** The labels of the actions that edits record. */
 export const actions = area(
   {
     create: 'create',
@@ -924,7 +924,7 @@ export const actions = area(
   },
 );
 
-/** The same after the name of who did it. */
+/** The same actions in the past tense, to follow the author's name. */
 export const did = area(
   {
     create: 'created',

@@ -1,11 +1,11 @@
 import { translator } from './formats';
 
 /**
- * What the program finds in the configuration's files, in German. The left side is its own format, as it stands in the source: %q is something
- * in quotation marks, %s a word, %d a number. The first that fits is taken, so whatever says more stands first.
+ * German translations of configuration validation messages. The left side is the format string from the Go source: %q is a quoted string,
+ * %s a word and %d a number. The first match is used, so more specific formats come first.
  */
 const formats: readonly [string, string][] = [
-  // times for changes
+  // change windows
   [
     'Say when it is in one way: with every, with single times, or with a calendar.',
     'Sagen Sie auf eine Art, wann es ist: mit einer Wiederholung, mit einzelnen Zeiten oder mit einem Kalender.',
@@ -13,7 +13,7 @@ const formats: readonly [string, string][] = [
   ['Write the hours as 22:00-02:00.', 'Schreiben Sie die Uhrzeiten als 22:00-02:00.'],
   ['Say on which days it is.', 'Sagen Sie, an welchen Tagen es ist.'],
   ['Write it as 2026-12-18, or as 2026-12-18 22:00.', 'Schreiben Sie es als 2026-12-18 oder als 2026-12-18 22:00.'],
-  // rules, macros and what comes back
+  // rules, macros and recurring work
   [
     'Quiet and after belong together: after says for how long nobody has touched the record.',
     'quiet und after gehören zusammen: after sagt, wie lange niemand den Datensatz berührt hat.',
@@ -34,7 +34,7 @@ const formats: readonly [string, string][] = [
   ['The time of day is written as 08:00.', 'Die Uhrzeit schreibt man so: 08:00.'],
   ['A time of day needs a calendar with its time zone.', 'Eine Uhrzeit braucht einen Kalender mit seiner Zeitzone.'],
   ['Give it a title: people find it by that.', 'Geben Sie ihm einen Titel: Daran findet man es.'],
-  // the file and its form
+  // file syntax and structure
   ['The file is missing. ', 'Die Datei fehlt. '],
   [
     'The file must hold one YAML document that is not empty.',
@@ -71,7 +71,7 @@ const formats: readonly [string, string][] = [
   ['%q is given twice.', '„$1“ steht zweimal da.'],
   ['%q is not known here and does nothing.', '„$1“ ist hier nicht bekannt und bewirkt nichts.'],
   ['%q is missing here.', '„$1“ fehlt hier.'],
-  // names of other things
+  // references
   [
     'There is no time zone %q; give an IANA name such as Europe/Berlin.',
     'Die Zeitzone „$1“ gibt es nicht; nennen Sie einen IANA-Namen wie Europe/Berlin.',
@@ -80,13 +80,13 @@ const formats: readonly [string, string][] = [
   ['There is no kind of record %q.', 'Die Art von Datensatz „$1“ gibt es nicht.'],
   ['There is no %s %q; it is passed over.', '$1 „$2“ gibt es nicht und wird übergangen.'],
   ['There is no %s %q.', '$1 „$2“ gibt es nicht.'],
-  // classes of assets
+  // asset classes
   ['%q is itself a sort of %q.', '„$1“ ist selbst eine Art von „$2“.'],
   [
     '%q means something else elsewhere. Say the same there and here, or take another key.',
     '„$1“ bedeutet anderswo etwas anderes. Sagen Sie dort und hier dasselbe, oder nehmen Sie einen anderen Schlüssel.',
   ],
-  // fields of one's own
+  // custom fields
   [
     '%q is no key: it takes small letters, digits and _, and begins with a letter.',
     '„$1“ ist kein Schlüssel: Er besteht aus Kleinbuchstaben, Ziffern und _ und beginnt mit einem Buchstaben.',
@@ -123,7 +123,7 @@ const formats: readonly [string, string][] = [
     'Only one service level can be the default for %s; %q is it already.',
     'Nur ein Servicelevel kann für $1 der übliche sein; „$2“ ist es schon.',
   ],
-  // life cycles
+  // workflows
   ['This state has no key.', 'Diesem Status fehlt der Schlüssel.'],
   ['The state %q is defined twice.', 'Den Status „$1“ gibt es zweimal.'],
   ['The state %q has no known phase.', 'Der Status „$1“ hat keine bekannte Phase.'],
@@ -177,11 +177,11 @@ const formats: readonly [string, string][] = [
   ],
   ['A runbook cannot take less than no time.', 'Ein Runbook kann nicht weniger als keine Zeit dauern.'],
   ['The runbook has a head and nothing to do.', 'Das Runbook hat einen Kopf und nichts zu tun.'],
-  // Last, because it fits much.
+  // This comes last because it matches many messages.
   ['%s needs %s.', '$1 braucht $2.'],
 ];
 
-/** What stands for %s in them. */
+/** Translations of the values that replace %s. */
 const words: Record<string, string> = {
   'The file': 'Die Datei',
   calendar: 'Kalender',
@@ -204,10 +204,10 @@ const words: Record<string, string> = {
   'a text': 'ein Text',
 };
 
-/** A finding in German; the program's own words where there are none. */
+/** Translates a validation message into German, falling back to the original. */
 export const germanFinding = translator(formats, (word) => words[word] ?? word.replace(/^one of /, 'eines von '));
 
-/** What the program itself writes into the history of the configuration; people's own words stay as they are. */
+/** The commit messages that the server generates in the configuration history. Messages written by users are not translated. */
 const messages: readonly [RegExp, string][] = [
   [/^Begin with the starter configuration$/, 'Mit der Startkonfiguration beginnen'],
   [/^Merge with what was published meanwhile$/, 'Mit inzwischen Veröffentlichtem zusammenführen'],
@@ -221,5 +221,5 @@ export function germanMessage(message: string): string {
   return known === undefined ? message : message.replace(known[0], known[1]);
 }
 
-/** What is translated, for the test that the program still says it. */
+/** The translated formats, exported for the test that they still exist in the Go source. */
 export const translatedFindings = formats.map(([format]) => format);

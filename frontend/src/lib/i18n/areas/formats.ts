@@ -2,13 +2,13 @@ const parts: Record<string, string> = { '%q': '"(.*)"', '%s': '(.+?)', '%d': '(\
 
 function expression(format: string): RegExp {
   const literal = format.replaceAll('\\"', '"').replace(/[.*+?^${}()|[\]\\]/g, String.raw`\$&`);
-  // What ends in a space has more behind it that the program says elsewhere.
+  // A format that ends in a space is a prefix, to which the server appends more text.
   return new RegExp(`^${literal.replace(/%[qsd]/g, (part) => parts[part] ?? part)}${format.endsWith(' ') ? '' : '$'}`);
 }
 
 /**
- * Translates sentences by the formats that the program makes them of: %q is something in quotation marks, %s a word, %d a number, and $1 in the
- * translation the first of them. The first format that fits is taken. A sentence that none fits stays as it is.
+ * Builds a translator from the server's format strings: %q is a quoted string, %s a word and %d a number, and $1 in the translation refers
+ * to the first of them. The first matching format is used. A sentence that matches none is returned unchanged.
  */
 export function translator(
   formats: readonly (readonly [string, string])[],

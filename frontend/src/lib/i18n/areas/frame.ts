@@ -240,7 +240,7 @@ export const shortcuts = area(
   },
 );
 
-/** What somebody reads whose data is encrypted and does not open by itself. */
+/** The unlock screen for encrypted data that does not unlock automatically. */
 export const unlock = area(
   {
     title: 'Unlock your data',

@@ -1,4 +1,4 @@
-/** Words that the program brings along with this area. */
+/** The server's built-in terms for governance. */
 export const governanceWords: Readonly<Record<string, string>> = {
   Incidents: 'Störungen',
   Problems: 'Probleme',

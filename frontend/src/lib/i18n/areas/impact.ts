@@ -1,6 +1,6 @@
 import { anzahl, area, count } from '../area';
 
-/** What breaks if something fails, and what it needs. */
+/** Dependencies and impact analysis. */
 export const impact = area(
   {
     title: (name: string) => `What hangs on ${name}`,

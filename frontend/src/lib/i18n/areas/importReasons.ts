@@ -1,6 +1,6 @@
 import { translator } from './formats';
 
-/** Why a line of a file is skipped or cannot be imported, in German; the formats are the program's. */
+/** German translations of the reasons why an import skips or rejects a row, keyed by the server's format strings. */
 const formats: readonly [string, string][] = [
   ['The attached file is here already.', 'Der Anhang ist schon da.'],
   [
@@ -86,5 +86,5 @@ const words: Record<string, string> = {
 
 export const germanImportReason = translator(formats, (word) => words[word] ?? word);
 
-/** What is translated, for the test that the program still says it. */
+/** The translated formats, exported for the test that they still exist in the Go source. */
 export const translatedReasons = formats.map(([format]) => format);

@@ -1,6 +1,6 @@
 import { anzahl, area, count } from '../area';
 
-/** Keeping articles right: reviews, what readers say, and versions. */
+/** Article reviews, reader feedback and versions. */
 export const knowledgeCare = area(
   {
     waits: 'Your articles',

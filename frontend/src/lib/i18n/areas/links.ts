@@ -1,6 +1,6 @@
 import { area } from '../area';
 
-/** What records are to each other. Meanings complete "this record …"; one that is not here reads as the program says it. */
+/** Links between records. Each link type completes "this record …"; types that are not listed use the server's label. */
 export const links = area(
   {
     title: 'Links',

@@ -1,6 +1,6 @@
 import { area } from '../area';
 
-/** Several changes and a text by one key. */
+/** Macros, which apply several edits and a text with one key. */
 export const macros = area(
   {
     open: 'Use a macro',

@@ -1,6 +1,6 @@
 import { area } from '../area';
 
-/** People who are asked to look at something by "@" and their name. */
+/** Mentioning people with "@" and their name. */
 export const mentions = area(
   {
     people: 'People to mention',

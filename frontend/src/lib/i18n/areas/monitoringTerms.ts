@@ -1,4 +1,4 @@
-/** Words that the program brings along with alerts. */
+/** The server's built-in terms for alerts. */
 export const monitoringWords: Readonly<Record<string, string>> = {
   Firing: 'Aktiv',
   Cleared: 'Vorbei',
@@ -12,7 +12,7 @@ export const monitoringWords: Readonly<Record<string, string>> = {
   'no incident': 'keine Störung',
 };
 
-/** What checks find. */
+/** The results of monitoring checks. */
 export const monitoringSentences: Readonly<Record<string, string>> = {
   'Nothing answers in time.': 'Nichts antwortet rechtzeitig.',
   'The answer lacks what it has to contain.': 'Der Antwort fehlt, was sie enthalten muss.',

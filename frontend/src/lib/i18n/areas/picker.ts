@@ -1,6 +1,6 @@
 import { area } from '../area';
 
-/** Fields in which one thing of a list is chosen, and people who are not in it yet. */
+/** Picker fields, including adding a person who is not in the list. */
 export const picker = area(
   {
     open: (typed: string) => `Choose what “${typed}” means, or empty the field.`,

@@ -1,6 +1,6 @@
 import { area } from '../area';
 
-/** Who else is on a record right now. */
+/** Who else is viewing or typing on a record. */
 export const presence = area(
   {
     label: 'Who else is here',

@@ -1,6 +1,6 @@
 import { area, inSentence } from '../area';
 
-/** The list, page and form that records of every kind have. */
+/** The generic list, page and form of a record kind. */
 export const record = area(
   {
     others: 'More records',

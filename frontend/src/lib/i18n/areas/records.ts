@@ -1,6 +1,6 @@
 import { anzahl, area, count, inSentence } from '../area';
 
-/** Lists of records of any kind. Where a feature knows a better word than "record" it hands in its own. */
+/** Generic record lists. A feature can replace "record" with its own term. */
 export const records = area(
   {
     resultCount: (n: number) => count(n, 'record', 'records'),

@@ -1,4 +1,4 @@
-/** Words that the program brings along with this area. */
+/** The server's built-in terms for reports. */
 export const figureWords: Readonly<Record<string, string>> = {
   Created: 'Eröffnet',
   Reopened: 'Wieder geöffnet',

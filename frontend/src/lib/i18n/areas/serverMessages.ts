@@ -11,10 +11,10 @@ import { monitoringSentences, monitoringWords } from './monitoringTerms';
 import { starterWords } from './starterTerms';
 
 /**
- * What the program itself says, in German. The program's sentences are English and come with a code; those that always read the same are
- * translated whole, those with names in them by pattern, and codes with one meaning by the code. Whatever is left stays as the program said it.
+ * German translations of the server's messages, which are English and come with a code. Fixed messages are translated whole, messages with
+ * names by pattern, and codes with a single meaning by code. Anything else stays in English.
  */
-const whole: Record<string, string> = {
+const fixedMessages: Record<string, string> = {
   ...configurationFiles,
   ...continuitySentences,
   ...monitoringSentences,
@@ -436,7 +436,7 @@ const units: Record<string, string> = {
   'working days': 'Arbeitstage',
 };
 
-/** Words that the program brings along: states of services and articles, choices and clocks that no configuration changes. */
+/** The server's built-in terms: states of services and articles, and choices and SLA clocks that are not configurable. */
 const labels: Record<string, string> = {
   ...changeWords,
   ...continuityWords,
@@ -547,8 +547,8 @@ const step = /^([^:]+): (?:(\d+)%|(\d+) minutes (before|after))$/;
 const promise = '([^:,✓ ][^:,✓]*): (\\d+) (working days?|minutes?|hours?|days?)(, end of day)?';
 const onlyPromises = new RegExp(`^(✓ )?${promise}(, (✓ )?${promise})*$`);
 
-/** Broken promises, such as "First response: 2 hours", in German. */
-function germanPromises(words: string): string {
+/** Translates breached SLA targets, such as "First response: 2 hours", into German. */
+function germanBreaches(words: string): string {
   return words.replace(
     new RegExp(promise, 'g'),
     (_all, clock: string, n: string, unit: string, end?: string) =>
@@ -556,8 +556,8 @@ function germanPromises(words: string): string {
   );
 }
 
-/** A step on the way of a clock, such as "Resolution: 75%", in German. */
-function germanStep(words: string): string {
+/** Translates an SLA threshold, such as "Resolution: 75%", into German. */
+function germanThreshold(words: string): string {
   return words.replace(step, (_all, clock: string, percent?: string, minutes?: string, side?: string) =>
     percent === undefined
       ? `${labels[clock] ?? clock}: ${minutes ?? ''} Minuten ${side === 'before' ? 'vorher' : 'danach'}`
@@ -567,16 +567,16 @@ function germanStep(words: string): string {
 
 const span = /^(\d+) (working days?|minutes?|hours?|days?)(, end of day)?$/;
 
-/** A word of the program or of the starter pack in German; any other stays as it is. */
+/** Translates a built-in or starter pack term into German. Other text is returned unchanged. */
 export function germanWord(word = ''): string {
   const known = labels[word] ?? starterWords[word];
   if (known !== undefined) return known;
   const [, n, unit = '', end] = span.exec(word) ?? [];
   if (n !== undefined) return `${n} ${units[unit] ?? unit}${end === undefined ? '' : ', Tagesende'}`;
-  return onlyPromises.test(word) ? germanPromises(word) : germanStep(word);
+  return onlyPromises.test(word) ? germanBreaches(word) : germanThreshold(word);
 }
 
-/** The same for several words as the program lists them. */
+/** Translates each term of a list that the server has joined. */
 function germanWords(listed = ''): string {
   return listed
     .split(/(, | or | and )/)
@@ -584,7 +584,7 @@ function germanWords(listed = ''): string {
     .join('');
 }
 
-/** A policy with its version behind it. */
+/** A policy name followed by its version. */
 function policyName(policy = ''): string {
   return policy.replace(
     /^(.+?)( \([0-9a-f]+\))?$/,
@@ -592,7 +592,7 @@ function policyName(policy = ''): string {
   );
 }
 
-/** What may follow how sharing stands, whatever it says. */
+/** The text that may follow any sync status message. */
 const decisions = /^(.+) (\d+) things? needs? your decision\.$/;
 
 const weekdays: Readonly<Record<string, string>> = {
@@ -605,7 +605,7 @@ const weekdays: Readonly<Record<string, string>> = {
   Sun: 'So',
 };
 
-/** "Fri 2026-12-25" is "Fr 25.12.2026". */
+/** Converts "Fri 2026-12-25" to "Fr 25.12.2026". */
 function germanDays(line: string): string {
   return line.replaceAll(
     /\b(Mon|Tue|Wed|Thu|Fri|Sat|Sun) (\d{4}-\d\d-\d\d)/g,
@@ -614,7 +614,7 @@ function germanDays(line: string): string {
 }
 
 function germanLine(line: string): string | undefined {
-  const known = whole[line];
+  const known = fixedMessages[line];
   if (known !== undefined) return known;
   const [, before, n] = decisions.exec(line) ?? [];
   if (before !== undefined)
@@ -626,7 +626,7 @@ function germanLine(line: string): string | undefined {
   return undefined;
 }
 
-/** A sentence of the program in German; the program's own where there is none. */
+/** Translates a server message into German, falling back to the original. */
 export function germanSentence(code: string, sentence: string): string {
   const lines = sentence.split('\n').map(germanLine);
   if (sentence !== '' && lines.every((line) => line !== undefined)) return lines.join('\n');
@@ -635,6 +635,6 @@ export function germanSentence(code: string, sentence: string): string {
   return known.broad === true && sentence !== '' ? `${known.de} (${sentence})` : known.de;
 }
 
-/** What is translated, for the test that the program still says it. */
-export const translatedSentences = Object.keys(whole);
+/** The translated messages, exported for the test that they still exist in the Go source. */
+export const translatedSentences = Object.keys(fixedMessages);
 export const translatedWords = Object.keys(labels);

@@ -1,6 +1,6 @@
 import { area } from '../area';
 
-/** What one shift leaves for the next. */
+/** Shift handover notes. */
 export const handover = area(
   {
     open: 'Hand over to the next shift',

@@ -21,7 +21,7 @@ const german: StepWords = {
   broken: 'überfällig',
 };
 
-/** A step such as "75%" or "30 minutes before" in words; none: the promise is broken. */
+/** Describes an SLA threshold such as "75%" or "30 minutes before". An empty threshold means that the SLA is breached. */
 function stepIn(step: string, words: StepWords): string {
   const [, amount = '', unit = ''] = /^(\d+) ?(%|minutes before|minutes after)$/.exec(step) ?? [];
   if (unit === '%') return amount === '100' ? words.broken : words.used(amount);

@@ -1,9 +1,9 @@
 /**
- * The words of the starter pack in German, by what its files call them. A site that renames one of them has its own word, which is shown as it is in
- * every language; what nobody touched is read in the person's.
+ * German translations of the starter pack's labels, keyed by the English label. A label that a site has customised is shown unchanged in
+ * every language; the others are shown in the user's language.
  */
 export const starterWords: Readonly<Record<string, string>> = {
-  // states and steps
+  // states and transitions
   New: 'Neu',
   Assigned: 'Zugewiesen',
   'In progress': 'In Arbeit',
@@ -171,7 +171,7 @@ export const starterWords: Readonly<Record<string, string>> = {
   'Take it over and begin': 'Übernehmen und anfangen',
   'A part is ordered': 'Ein Teil ist bestellt',
   'More and more people report it': 'Immer mehr Leute melden es',
-  // classes of assets and what is known of them
+  // asset classes and their fields
   Computer: 'Computer',
   Laptop: 'Laptop',
   Desktop: 'Desktop-Computer',
@@ -216,14 +216,14 @@ export const starterWords: Readonly<Record<string, string>> = {
   'Licence key': 'Lizenzschlüssel',
 };
 
-/** The same the other way round, for sites that began in German. Where German has one word for two, it is the first. */
+/** The reverse mapping, for sites that started in German. If two English labels share a translation, the first is used. */
 const englishWords = new Map(
   Object.entries(starterWords)
     .reverse()
     .map(([english, german]) => [german, english]),
 );
 
-/** A word of the starter pack in English; any other stays as it is. */
+/** Translates a starter pack label into English. Other text is returned unchanged. */
 export function englishWord(word: string): string {
   return word in starterWords ? word : (englishWords.get(word) ?? word);
 }

@@ -1,6 +1,6 @@
 import { anzahl, area, count } from '../area';
 
-/** What the starter pack has by now. */
+/** Updates to the starter pack. */
 export const starterNews = area(
   {
     title: 'New in the starter pack',

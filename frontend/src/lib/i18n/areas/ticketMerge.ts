@@ -1,6 +1,6 @@
 import { anzahl, area, count } from '../area';
 
-/** Tickets that are the same matter and go on as one. */
+/** Merging duplicate tickets. */
 export const merging = area(
   {
     open: 'Merge into another ticket',

@@ -1,6 +1,6 @@
 import { anzahl, area, count } from '../area';
 
-/** What Ctrl Z says. */
+/** The messages of undo and redo. */
 export const undo = area(
   {
     again: (field: string, value: string) => (value === '' ? field : `${field}: ${value}`),
